@@ -24,7 +24,10 @@ struct RearrangedRuleTests {
     }
 
     private func served(_ users: String...) throws -> [Bool] {
-        try users.map { try self.admin.run("evaluate pay --user u \($0)")["value"] == true }
+        try users.map {
+            let user = $0.replacing("--region", with: "--user-region")
+            return try self.admin.run("evaluate pay --user u \(user)")["value"] == true
+        }
     }
 
     private static let promote = "flag promote pay --from staging --to production"

@@ -22,11 +22,8 @@ extension FlagGroups {
             )
         }
         flag.targeting.rules = (self.storedRules(isMeasured: isMeasured) + dormant).map { rule in
-            var (unique, number) = (rule, 1)
-            while !taken.insert(unique.id).inserted {
-                number += 1
-                unique.id = "\(number)-\(rule.id)"
-            }
+            var unique = rule
+            unique.id = taken.claim(rule.id)
             return unique
         }
         return flag
@@ -179,5 +176,17 @@ extension [Clause] {
         let subject = self.first.map { $0.comparison == .segment ? "segment" : $0.attribute }
         let name = (subject ?? "").utf8.filter(TextRules.Alphabet.identifier.has).prefix(32)
         return name.isEmpty ? "rule" : String(decoding: name, as: UTF8.self)
+    }
+}
+
+extension Set<String> {
+    /// Adds the ID of a rule and returns it, with a number before it if it is taken.
+    mutating func claim(_ id: String) -> String {
+        var (unique, number) = (id, 1)
+        while !self.insert(unique).inserted {
+            number += 1
+            unique = "\(number)-\(id)"
+        }
+        return unique
     }
 }

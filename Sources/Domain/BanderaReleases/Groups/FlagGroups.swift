@@ -56,10 +56,16 @@ package struct FlagGroups: Sendable {
     ///
     /// Its own rules can end with limits of an earlier rollout; only the overlaps tell those from the main group's.
     private static func exactReading(of flag: Flag) -> FlagGroups? {
-        let limits = flag.lastLimits
+        let (limits, rearranged) = (
+            flag.lastLimits, flag.targeting.rules.count(where: \.isRearranged)
+        )
         for own in 0...min(limits.count, Self.ownLimitsMax) {
             let groups = FlagGroups(flag, limits: Array(limits[own...]), readsShares: true)
             guard flag.targeting.storesGroups else { return groups }
+            // With all limits as its own, any order of rules would pass.
+            guard own == 0 || groups.ownRules.count(where: \.isRearranged) == rearranged else {
+                continue
+            }
             let isExact = groups.storedRules(isMeasured: false).elementsEqual(flag.targeting.rules)
             {
                 $0.clauses == $1.clauses && $0.serve == $1.serve
@@ -100,13 +106,14 @@ package struct FlagGroups: Sendable {
 
     private mutating func readOwnRules(_ rules: [Rule], readsOverlaps: Bool) {
         var overlaps: [Rule] = []
+        var taken = rules.contains(where: \.followsRollout) ? Set(rules.map(\.id)) : []
         for rule in rules {
             guard !readsOverlaps || !rule.id.hasSuffix(Rule.overlapSuffix) else {
                 overlaps.append(rule)
                 continue
             }
             var own = OwnRule(rule)
-            if rule.followsRollout { own.rule.id = rule.rearrangedID }
+            if rule.followsRollout { own.rule.id = taken.claim(rule.id + Rule.editedSuffix) }
             own.yieldsTo = overlaps.map { overlap in
                 let added = overlap.clauses.dropFirst(rule.clauses.count)
                 return Array(added.last?.comparison == .position ? added.dropLast() : added)
@@ -149,7 +156,7 @@ package struct FlagGroups: Sendable {
 
 extension Rule {
     /// The end of the ID of a generated rule that has become one of the flag's own.
-    private static let editedSuffix = "-edited"
+    fileprivate static let editedSuffix = "-edited"
     /// A condition that nobody meets.
     static let never = [true, false].map {
         Clause(attribute: Flag.targetingKeyName, .exists, isNegated: $0)
@@ -157,9 +164,6 @@ extension Rule {
 
     /// Whether it stores a share or a condition of the rollout's groups.
     package var isGenerated: Bool { self.followsRollout || self.isRolloutCondition }
-
-    /// The ID that a generated rule gets when it becomes one of the flag's own.
-    package var rearrangedID: String { self.id + Self.editedSuffix }
 
     /// Whether it stored a group until somebody changed the order of the rules.
     package var isRearranged: Bool {

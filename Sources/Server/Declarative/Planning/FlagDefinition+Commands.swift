@@ -55,12 +55,16 @@ extension FlagDefinition {
         }
         guard hasGroups || flag.hasGroupRules && !stated.hasGroupRules else { return }
         // A file can lack the rollout, without which its groups cannot be read.
-        let known = Dictionary(FlagGroups(flag).ownRules.map { ($0.id, $0) }) { first, _ in first }
-        let given = Set(self.targeting.rules.map(\.id))
-        let own = self.targeting.rules.compactMap { rule -> Rule? in
-            if known[rule.id] != nil || !rule.isGenerated && !rule.isRolloutFallback { return rule }
-            // A share that belongs to no group stays under the ID that the flag has for it.
-            return given.contains(rule.rearrangedID) ? nil : known[rule.rearrangedID]
+        let present = FlagGroups(flag).ownRules
+        let (known, given) = (Set(present.map(\.id)), Set(self.targeting.rules.map(\.id)))
+        // A share that belongs to no group stays, although the flag has another ID for it.
+        var renamed = Dictionary(
+            grouping: present.filter { $0.isRearranged && !given.contains($0.id) }.reversed(),
+            by: \.clauses
+        )
+        let own = self.targeting.rules.compactMap { rule in
+            let isOwn = known.contains(rule.id) || !rule.isGenerated && !rule.isRolloutFallback
+            return isOwn ? rule : rule.followsRollout ? renamed[rule.clauses]?.popLast() : nil
         }
         self.targeting.rules = flag.rules(withOwn: own)
     }
