@@ -49,9 +49,10 @@ let layers: KeyValuePairs<String, [Target]> = [
         library("Flags", "BanderaPatterns BanderaValues"),
         library("BanderaReleases", "Flags"),
         library("BanderaUsage", "BanderaChecksum Flags"),
-        library("FlagStore", "BanderaReleases BanderaUsage Flags HashTreeCollections"),
+        library("Merging", "BanderaReleases Flags"),
+        library("FlagStore", "BanderaReleases BanderaUsage Flags HashTreeCollections Merging"),
 
-        library("Advice", "BanderaReleases FlagStore Flags"),
+        library("Advice", "BanderaReleases FlagStore Flags Merging"),
         library("Experiments", "FlagStore Flags Markup Statistics"),
         library("Drills", "BanderaValues Markup", embeds: "Page/page.css"),
         library("Spreadsheets", "Flags Workbooks"),
@@ -115,7 +116,7 @@ let layers: KeyValuePairs<String, [Target]> = [
             "Declarative",
             """
             Advice BanderaClientProtocol BanderaCrypto BanderaReleases CLibYAML FlagStore Flags
-            TimeZones
+            Merging TimeZones
             """,
             safe: false
         ),
@@ -154,7 +155,7 @@ let layers: KeyValuePairs<String, [Target]> = [
             """
             Accounts Advice BanderaChecksum BanderaClientProtocol BanderaCrypto BanderaReleases
             BanderaTLS BanderaUsage BanderaWire Declarative Experiments FlagStore Flags Importing
-            Ledger Measurement Service Spreadsheets TimeZones
+            Ledger Measurement Merging Service Spreadsheets TimeZones
             """
         ),
         library(
@@ -390,6 +391,7 @@ let testFolders: KeyValuePairs<String, [Target]> = [
             "Advice BanderaReleases BanderaUsage FlagStore Flags PropertyTestKit"
         ),
         tests("FlagsTests", "Flags PropertyTestKit RepositoryTestKit"),
+        tests("MergingTests", "Flags Merging Raft"),
         tests("SpreadsheetsTests", "Flags PropertyTestKit Spreadsheets"),
     ],
     "Protocol": [
@@ -474,7 +476,7 @@ let testFolders: KeyValuePairs<String, [Target]> = [
             "ChangesTests",
             """
             BanderaClientProtocol BanderaTLS BanderaValues BanderaWire Changes ClusterTestKit
-            FlagStore Flags LocalCluster RepositoryTestKit VirtualCluster
+            FlagStore Flags LocalCluster PropertyTestKit RepositoryTestKit VirtualCluster
             """
         ),
         tests(

@@ -16,10 +16,12 @@ struct SimulateSwitches: ParsableCommand {
     func run() throws {
         let world = try SwitchWorld()
         var (commands, refused, broken) = (0, 0, 0)
+        var schedules: [Bool] = []
         for seed in (0..<self.seeds).lazy.map({ self.firstSeed &+ $0 }) {
             let run = try SwitchRun(seed: seed, in: world)
             commands += run.commands
             refused += run.refusals.count
+            if let isKept = run.keptSchedules { schedules.append(isKept) }
             if run.violation != nil { broken += 1 }
             guard self.trace || run.violation != nil else { continue }
             print("seed \(seed): \(run.violation ?? "the laws held")")
@@ -27,6 +29,9 @@ struct SimulateSwitches: ParsableCommand {
         }
         print(
             "\(broken) of \(self.seeds) sequences broke a law; \(refused) of \(commands) commands were refused"
+        )
+        print(
+            "\(schedules.count { !$0 }) of \(schedules.count) schedules conflicted with another command"
         )
         if broken > 0 { throw ExitCode.failure }
     }

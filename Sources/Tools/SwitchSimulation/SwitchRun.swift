@@ -14,6 +14,8 @@ package struct SwitchRun {
     package private(set) var commands = 0
     /// The messages of the commands that were refused.
     package private(set) var refusals: [String] = []
+    /// Whether its schedules outlasted another command; `nil` if it had none.
+    package private(set) var keptSchedules: Bool?
     private var world: SwitchWorld
     private var choices: SwitchChoices
     /// `nil` if more than the switch edits the flag.
@@ -42,6 +44,26 @@ package struct SwitchRun {
         if self.model != nil, self.violation == nil {
             self.violation = try self.checkLaunch(of: flag, among: crowd)
         }
+        if self.violation == nil { self.violation = self.checkSchedules(among: crowd) }
+    }
+
+    /// Schedules one or two commands, and gives another before their time.
+    private mutating func checkSchedules(among crowd: Crowd) -> String? {
+        let commands = (0..<(self.choices.chance(30) ? 3 : 2)).map { _ in
+            SwitchCommand(self.choices.request(isOn: self.choices.chance(60)), among: crowd)
+        }
+        let trial = ScheduleTrial(scheduled: Array(commands.dropFirst()), other: commands[0])
+        switch trial.run(in: self.world, among: crowd) {
+        case .void: break
+        case .conflict:
+            self.keptSchedules = false
+            self.script.append("\(trial.text)  # conflict")
+        case .merged: self.keptSchedules = true
+        case .broken(let fault, let flags):
+            for flag in flags { self.note(flag) }
+            return "\(trial.text): \(fault)"
+        }
+        return nil
     }
 
     /// Promotes a flag that staging has turned on for everybody, which gives it to nobody here.
@@ -171,10 +193,14 @@ package struct SwitchRun {
         let laws = SwitchLaws(from: present, to: promoted, among: crowd)
         let unstopped = staged.last.flatMap { last -> Set<Int>? in
             guard !last.request.isOn, let members = last.members else { return nil }
-            // No rule can precede a lock or an override for everybody, and those stay in the target.
+            // No rule can precede a lock or an override for everybody. One against the target's own exception is a decision.
             var fixed = source
-            fixed.targeting.overrides = promoted.targeting.overrides.filter {
-                $0.isLocked || $0.level < .plan
+            fixed.targeting.overrides = promoted.targeting.overrides.filter { override in
+                override.isLocked || override.level < .plan
+                    || present.targeting.targets.contains {
+                        !present.givesFeature(variation: $0.variation)
+                            && $0.values.contains(override.subject)
+                    }
             }
             let given = crowd.holders(of: source).union(crowd.holders(of: fixed))
             let kept = has.intersection(members).subtracting(given)

@@ -111,8 +111,27 @@ package struct SwitchWorld {
         )
     }
 
+    /// Schedules a request to the switch for some hours later.
+    mutating func schedule(_ request: SwitchFlagRequest, hours: Int64) throws {
+        var later = request
+        later.terms.at = "\(hours)h"
+        _ = try self.run(later, at: Self.now.advanced(by: hours * 3_600_000))
+    }
+
+    /// The flag after its schedules; `nil` if a change has stopped one.
+    func scheduledFlag() throws -> Flag? {
+        let organization = Self.place.organization
+        guard self.store.changeSets(of: organization).allSatisfy({ $0.conflict == nil }) else {
+            return nil
+        }
+        let outlook = Outlook(self.store, after: self.store.schedules(of: organization), for: nil)
+        if let warning = outlook.warnings.first { throw Status(code: .notFound, message: warning) }
+        return outlook.store.flag(Self.place, Self.key)?.flag
+    }
+
     /// Runs a request as one change set, and returns its sentence.
-    mutating func run(_ request: some ChangeSetRequest) throws -> String {
+    mutating func run(_ request: some ChangeSetRequest, at time: Timestamp? = nil) throws -> String
+    {
         let draft = try request.draft(
             in: PlanningContext(
                 store: self.store,
@@ -122,7 +141,7 @@ package struct SwitchWorld {
             )
         )
         let organization = Self.place.organization
-        let set = ChangeSubmission(
+        var set = ChangeSubmission(
             organization: organization,
             portion: ChangeSetPortion(
                 organization: organization,
@@ -131,6 +150,7 @@ package struct SwitchWorld {
             home: Self.place.environment,
             source: draft.source
         )
+        set.at = time
         if !draft.writes.isEmpty {
             try self.apply([.tenancy(TenancyCommand(kind: .submitChanges(set)))])
         }

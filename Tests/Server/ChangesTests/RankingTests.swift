@@ -211,9 +211,11 @@ struct RankingTests {
         ["override set pay on --for plan=A --at 1h", "off pay --role GUEST"],
         ["off pay --company bank --at 1h", "override set pay on --for plan=A"],
     ])
-    func aScheduleStopsWhereAListWouldPassAnException(commands: [String]) throws {
+    func aListAndAScheduleLeaveAnExceptionOff(commands: [String]) throws {
         try self.run(commands[0], commands[1])
-        #expect(try self.admin.run("schedule list")["change_sets"].single()["conflict"] != .null)
+        #expect(try self.admin.run("schedule list")["change_sets"].single()["conflict"] == .null)
+        self.admin.cluster.skip(.seconds(3_601))
+        #expect(try self.served("--company bank --plan A --role GUEST") == [false])
     }
 
     @Test(arguments: ["--user u", "--company bank"])

@@ -12,9 +12,12 @@ struct SwitchRunTests {
         ]
         let rarePromotions = [
             5_394, 8_116, 9_019, 24_337, 28_228, 41_449, 42_924, 45_039, 47_316, 65_214, 75_619,
-            83_543, 86_761, 95_651, 110_437, 200_090, 24_531, 31_415, 31_479, 48_427,
+            83_543, 86_761, 95_651, 110_437, 200_090, 24_531, 31_415, 31_479, 48_427, 67_872,
+            67_981, 78_950,
         ]
-        let seeds = Array(1...TestSize.count(3_000, small: 60)) + rareForms + rarePromotions
+        let rareSchedules = [75_154, 75_606, 75_612, 75_666, 75_693]
+        let seeds =
+            Array(1...TestSize.count(3_000, small: 60)) + rareForms + rarePromotions + rareSchedules
         let runs = try seeds.map {
             try SwitchRun(seed: UInt64($0), in: world)
         }
@@ -25,5 +28,7 @@ struct SwitchRunTests {
         #expect(broken == 0, "\(faults.prefix(5).joined(separator: "\n\n"))")
         let commands = runs.reduce(0) { $0 + $1.commands }
         #expect(refused * 20 < commands)
+        let schedules = runs.compactMap(\.keptSchedules)
+        #expect(schedules.count { !$0 } * 3 < schedules.count)
     }
 }

@@ -1,6 +1,7 @@
 internal import BanderaReleases
 package import FlagStore
 package import Flags
+internal import Merging
 
 /// The flags and segments of an environment, at a time.
 package struct FlagSource {
@@ -218,17 +219,6 @@ final class FlagOutcomes {
 }
 
 extension Flag {
-    /// The overrides by level and variation: the locked ones from the highest level down, then the others from the lowest up.
-    package var rankedOverrides: [[Override]] {
-        guard !self.targeting.overrides.isEmpty else { return [] }
-        let ranks = Dictionary(grouping: self.targeting.overrides) {
-            $0.isLocked ? $0.level.depth : 2 * OverrideLevel.user.depth + 1 - $0.level.depth
-        }
-        return ranks.sorted { $0.key < $1.key }.flatMap { _, overrides in
-            Dictionary(grouping: overrides, by: \.variation).sorted { $0.key < $1.key }.map(\.value)
-        }
-    }
-
     /// The outcome of users who are served a variation.
     func leaf(_ variation: String) -> DecisionDiagram.Node {
         let index = self.variations.firstIndex { $0.name == variation }

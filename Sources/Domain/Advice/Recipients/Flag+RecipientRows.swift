@@ -1,5 +1,6 @@
 package import BanderaReleases
 package import Flags
+internal import Merging
 
 extension Flag {
     /// In longer lists, only rows for everybody hide others, so that the work stays linear.

@@ -156,6 +156,8 @@ struct Alteration {
     let revision: Revision
     /// `nil` unless the object is a flag.
     var row: HistoryRow?
+    /// `nil` for a flag.
+    private var objectRow: ObjectHistoryRow?
 
     init?(_ effect: Effect) {
         switch effect {
@@ -170,9 +172,18 @@ struct Alteration {
                 row.subject,
                 in: kind == .segment ? row.environment : ""
             )
-            (self.actor, self.revision) = (row.actor, row.revision)
+            (self.actor, self.revision, self.objectRow) = (row.actor, row.revision, row)
         default: return nil
         }
+    }
+
+    /// The versions of a segment that was edited.
+    var segments: (before: Segment, after: Segment)? {
+        guard self.object.kind == .segment, let row = self.objectRow, row.action == .update,
+            let before = try? Segment(document: row.before),
+            let after = try? Segment(document: row.after)
+        else { return nil }
+        return (before, after)
     }
 
     var conflict: ChangeConflict {
@@ -183,6 +194,18 @@ struct Alteration {
             actor: self.actor,
             revision: self.revision
         )
+    }
+}
+
+extension [Alteration] {
+    /// The conflict with all changes of one object, of which there is at least one.
+    var conflict: ChangeConflict {
+        let last = self[self.endIndex - 1]
+        var conflict = last.conflict
+        if let before = self[0].row?.before, let after = last.row?.after {
+            conflict.fields = after.changedFields(since: before).map(\.rawValue)
+        }
+        return conflict
     }
 }
 

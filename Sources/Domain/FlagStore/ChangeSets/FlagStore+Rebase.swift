@@ -1,4 +1,5 @@
 package import Flags
+internal import Merging
 
 /// Scheduled edits of one list build on each other: a user who is added on Monday stays when another is added on Tuesday.
 extension FlagStore {
@@ -80,7 +81,8 @@ extension Command {
     /// About the bytes that a merge has added to an edit.
     fileprivate func growth(since edit: Command) -> Int { self.listBytes - edit.listBytes }
 
-    private var listBytes: Int {
+    /// About the bytes of its lists.
+    var listBytes: Int {
         switch self {
         case .updateFlag(_, _, let patch): patch.sizeInBytes
         case .putSegment(_, let segment): segment.sizeInBytes + segment.description.utf8.count
@@ -178,31 +180,11 @@ private func merged<Item: Hashable>(_ mine: [Item], _ base: [Item], _ theirs: [I
     merged(mine, base, theirs) { $0 }
 }
 
-/// Merges two edits of a list, item by item; `mine` wins where both changed an item, and gives the order.
 private func merged<Item: Equatable, ID: Hashable>(
     _ mine: [Item],
     _ base: [Item],
     _ theirs: [Item],
     id: (Item) -> ID
 ) -> [Item] {
-    guard mine != base else { return theirs }
-    func index(_ items: [Item]) -> [ID: Item] {
-        Dictionary(zip(items.map(id), items)) { first, _ in first }
-    }
-    let (own, old, other) = (index(mine), index(base), index(theirs))
-    // Their new items follow the item that precedes them in their list.
-    var (added, last): ([ID?: [Item]], ID?) = ([:], nil)
-    for item in theirs {
-        if own[id(item)] != nil {
-            last = id(item)
-        } else if old[id(item)] == nil {
-            added[last, default: []].append(item)
-        }
-    }
-    var items = added[nil] ?? []
-    for item in mine {
-        if let kept = item == old[id(item)] ? other[id(item)] : item { items.append(kept) }
-        items += added.removeValue(forKey: id(item)) ?? []
-    }
-    return items
+    ListMerge(mine: mine, theirs: theirs, base: base, id: id).merged
 }

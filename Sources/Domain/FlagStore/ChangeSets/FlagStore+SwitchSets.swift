@@ -1,5 +1,5 @@
-internal import BanderaReleases
 package import Flags
+internal import Merging
 
 /// A scheduled switch states whole lists, with the results of the schedules before it, so it runs only after exactly those.
 extension FlagStore {
@@ -11,7 +11,7 @@ extension FlagStore {
         guard self.movesGroups else { return nil }
         let changes = effects.compactMap(Alteration.init)
         if let conflict = self.conflict(of: stored, passing: changes) { return conflict }
-        guard stored.set.source == ChangeSet.switchSource else { return nil }
+        guard stored.set.isSwitch else { return nil }
         let claims = Claims(of: stored.parts)
         return changes.lazy.compactMap { change in
             claims.conflict(with: change, isReviewed: false).flatMap {
@@ -37,24 +37,21 @@ extension FlagStore {
         )
         return parts.compactMap { object, parts -> ChangeConflict? in
             guard let before = changed[object]?.first?.row?.before,
-                let last = changed[object]?.last,
-                let after = last.row?.after,
-                after.passesStop(
+                let after = changed[object]?.last?.row?.after,
+                after.stating(parts, of: stored.set).passesStop(
+                    of: after,
                     since: before,
-                    with: after.stating(parts, isExact: !stored.set.source.isEmpty),
-                    isPlanned: isPlanned
+                    isKnown: isPlanned
                 )
             else { return nil }
-            var conflict = last.conflict
-            conflict.fields = after.changedFields(since: before).map(\.rawValue)
-            return conflict
+            return changed[object]?.conflict
         }.min { $0.revision < $1.revision }
     }
 
     /// Whether such a set would make changes of an earlier one.
     func repeats(_ earlier: StoredChangeSet, with claims: Claims, in later: StoredChangeSet) -> Bool
     {
-        guard self.movesGroups, later.set.source == ChangeSet.switchSource,
+        guard self.movesGroups, later.set.isSwitch,
             (earlier.set.plannedAt, earlier.set.id) < (later.set.createdAt, later.set.id),
             let object = Claims(of: later.parts).sharedObject(
                 with: claims,
@@ -66,31 +63,6 @@ extension FlagStore {
             environment: object.environment
         )
         return later.changesLists(of: self.flag(place, FlagKey(object.subject))?.flag)
-    }
-}
-
-extension Flag {
-    /// The flag with the fields and overrides that some parts state.
-    ///
-    /// - Parameter isExact: as in `CommandStamp`.
-    fileprivate func stating(_ parts: [ChangePart], isExact: Bool) -> Flag {
-        var definition = self.definition
-        var overrides = Dictionary(self.targeting.overrides.map { ($0.place, $0) }) { $1 }
-        for command in parts.flatMap(\.command.singleChanges) {
-            switch command {
-            case .updateFlag(_, _, let patch): patch.fill(&definition)
-            case .setOverride(_, _, let override): overrides[override.place] = override
-            case .removeOverride(_, _, let level, let subject):
-                overrides[Override.Place(level: level, subject: subject)] = nil
-            default: break
-            }
-        }
-        definition.targeting.overrides = overrides.values.sorted { $0.precedes($1) }
-        var flag = self
-        flag.definition = definition
-        let added = Set(overrides.values).subtracting(self.targeting.overrides)
-        if !isExact { flag.keepExceptions(despite: Array(added)) }
-        return flag
     }
 }
 
@@ -109,6 +81,8 @@ extension StoredChangeSet {
 extension ChangeSet {
     /// The source of the sets that turn a flag on or off.
     package static let switchSource = "switch"
+
+    var isSwitch: Bool { self.source == Self.switchSource }
 
     /// The time of its first submission, before anybody moved it or took it over.
     var plannedAt: Timestamp { self.firstCreatedAt ?? self.createdAt }

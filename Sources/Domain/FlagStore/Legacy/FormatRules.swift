@@ -103,6 +103,8 @@ struct FormatRules {
     var movesGroups: Bool { self.level >= FormatLevel.fifth }
     /// An override of a plan, or a wider one, leaves the companies and users off that targets have turned off.
     var overridesKeepExceptions: Bool { self.level >= FormatLevel.fifth }
+    /// A change is merged into the proposals and schedules that edit other elements of the same lists.
+    var mergesWaitingChanges: Bool { self.level >= FormatLevel.fifth }
 }
 
 extension FlagStore {

@@ -98,8 +98,8 @@ extension MutantTable {
             "An undo leaves the percentage as it is.",
             .init(
                 "Changes/Undoing.swift",
-                "changed.inOrder.filter { $0 != .overrides }",
-                "changed.inOrder.filter { $0 != .overrides && ($0 != .rollout || !Mutation.is(.undoKeepsRollout)) }"
+                "try since.checkStops(lackingIn: wanted)",
+                "if Mutation.is(.undoKeepsRollout) { wanted.rollout = current.rollout }; try since.checkStops(lackingIn: wanted)"
             )
         ).found(by: .undo),
     ]

@@ -1,6 +1,7 @@
 internal import Advice
 internal import BanderaCrypto
 package import Flags
+internal import Merging
 
 /// Merges a person's edit with changes that others saved meanwhile, field by field.
 ///

@@ -5,9 +5,10 @@ internal import BanderaWire
 internal import FlagStore
 internal import Flags
 internal import Ledger
+internal import Merging
 internal import Service
 
-/// What happened to a flag after a change, and must outlast its undo although other fields store it.
+/// What happened to a flag after a change, and must outlast its undo.
 struct LaterChanges {
     private let present: Flag
     private let environment: EnvironmentID
@@ -33,14 +34,10 @@ struct LaterChanges {
         try self.change.checkUnchanged(fields.inOrder.map(\.rawValue))
     }
 
-    /// Refuses a larger share for other users, and groups without the rollout that they follow.
+    /// Refuses a larger share for other users.
     mutating func checkShares(undoing earlier: Flag, _ later: Flag) throws(Status) {
+        guard earlier.rollout > later.rollout else { return }
         let changed = later.definition.changes(since: earlier.definition)
-        let hasGroups = [earlier, later, self.present].contains(where: \.targeting.storesGroups)
-        guard
-            earlier.rollout > later.rollout
-                || hasGroups && !changed.isDisjoint(with: [.rollout, .rules])
-        else { return }
         let then = try self.flagAfterChange()
         guard FlagGroups(then).groups != FlagGroups(self.present).groups else { return }
         let since = self.present.definition.changes(since: then.definition).inOrder.filter {
@@ -49,28 +46,33 @@ struct LaterChanges {
         try self.change.checkUnchanged(since.map(\.rawValue))
     }
 
-    /// Refuses to end a stop that somebody has made again, and puts a list that returns behind the later ones.
-    mutating func keepStops(in wanted: inout FlagDefinition) throws(Status) {
-        let present = self.present
-        guard present.revision > self.change.revisions.upperBound, case let stops = present.stops,
-            !stops.isEmpty
-        else { return }
-        if let revision = try self.lastStop(lackingIn: wanted) {
-            throw self.change.refusal(.undoTurnedOffAgain, revision)
+    /// The present flag without the change; refuses if somebody has changed one of its elements again.
+    ///
+    /// - Parameters:
+    ///   - earlier: the present flag with the fields that the change has set, as they were before it.
+    ///   - later: the same with their values after it.
+    mutating func merge(undoing earlier: Flag, _ later: Flag) throws(Status) -> FlagDefinition {
+        var (mine, base) = (earlier.definition, later.definition)
+        let changed = base.changes(since: mine)
+        // A later change can have moved its elements to another field.
+        if !changed.isDisjoint(with: FlagMerge.recipientFields), self.isChanged {
+            base = try self.flagAfterChange().definition
+            mine = base
+            for field in changed.inOrder { mine.take(field, from: earlier.definition) }
         }
-        let undone = wanted.changes(since: present.definition)
-        guard !undone.isDisjoint(with: [.overrides, .targets]) else { return }
-        let then = try self.flagAfterChange()
-        wanted.keep(
-            Set(stops.keys).subtracting(then.stops.keys),
-            of: present,
-            against: try then.document.fields.merging(self.change.before ?? [:]) { $1 }.object(),
-            kept: FieldSet([.overrides, .targets, .rules].filter { !undone.contains($0) })
+        let merge = FlagMerge(
+            mine: mine,
+            theirs: self.present,
+            base: base,
+            addsGroups: self.change.isSwitch
         )
+        try self.change.checkUnchanged(merge.conflicts.inOrder.map(\.rawValue))
+        return merge.merged
     }
 
-    /// The revision of the last stop since the change that a definition would end.
-    private func lastStop(lackingIn wanted: FlagDefinition) throws(Status) -> Revision? {
+    /// Refuses to end a stop that somebody has made again.
+    func checkStops(lackingIn wanted: FlagDefinition) throws(Status) {
+        guard self.isChanged else { return }
         let last = self.change.revisions.upperBound
         var search = StopSearch(from: self.present, to: wanted) {
             $0.revision > last && $0.source != UndoRequest.source
@@ -85,8 +87,12 @@ struct LaterChanges {
                 return row.revision > last && search?.isOpen == true
             }
         }
-        return search?.found.values.map(\.revision).max()
+        if let revision = search?.found.values.map(\.revision).max() {
+            throw self.change.refusal(.undoTurnedOffAgain, revision)
+        }
     }
+
+    private var isChanged: Bool { self.present.revision > self.change.revisions.upperBound }
 
     /// The change has only the fields that it has set, so the whole flag is read from the history, once.
     private mutating func flagAfterChange() throws(Status) -> Flag {

@@ -16,6 +16,8 @@ struct PastChange {
     private(set) var after: Members?
     /// The revisions of its first and its last change.
     private(set) var revisions: ClosedRange<Revision>
+    /// Whether `flag on` or `flag off` has made it.
+    private(set) var isSwitch = false
 
     private mutating func append(_ later: PastChange) {
         self.revisions = self.revisions.lowerBound...later.revisions.upperBound
@@ -51,12 +53,14 @@ struct PastChange {
     ) throws(Status) -> [PastChange] {
         var changes: [PastChange] = []
         var positions: [ChangedObject: Int] = [:]
-        let revisions = try self.revisions(of: id, in: organization, ledger)
+        let set = try self.appliedSet(id, in: organization, ledger)
+        let revisions = set.map { $0.firstRevision...$0.revision } ?? id...id
         var selection = Self.rows(of: "", in: revisions, of: organization)
         while true {
             let page = try Status.reading { () throws(LedgerError) in try ledger.audit(selection) }
             for row in page.rows {
-                guard let change = try PastChange(row.link) else { continue }
+                guard var change = try PastChange(row.link) else { continue }
+                change.isSwitch = set?.source == ChangeSet.switchSource
                 if let position = positions[change.object] {
                     changes[position].append(change)
                 } else {
@@ -113,11 +117,12 @@ struct PastChange {
         return selection
     }
 
-    private static func revisions(
-        of id: Revision,
+    /// `nil` if the ID is the revision of a single write.
+    private static func appliedSet(
+        _ id: Revision,
         in organization: String,
         _ ledger: Ledger
-    ) throws(Status) -> ClosedRange<Revision> {
+    ) throws(Status) -> ChangeSet? {
         let byID = AuditSelection(
             organization: organization,
             kind: ChangeSet.kind,
@@ -126,9 +131,8 @@ struct PastChange {
         // The audit log also shows a set by its last revision.
         var found = try Self.set(byID, ledger)
         if found == nil { found = try Self.set(endingAt: id, in: organization, ledger) }
-        guard let set = found else { return id...id }
-        guard set.state == .applied else { throw .notApplied(set) }
-        return set.firstRevision...set.revision
+        if let found, found.state != .applied { throw .notApplied(found) }
+        return found
     }
 
     /// The change set whose last revision this is, if any.

@@ -6,9 +6,10 @@ internal import BanderaWire
 internal import FlagStore
 internal import Flags
 internal import Ledger
+internal import Merging
 internal import Service
 
-/// Collects the writes that take changes back, field by field.
+/// Collects the writes that take changes back, and keep the later ones.
 struct Undoing {
     /// The order of the writes: an object returns before, and goes after, those that refer to it.
     enum Stage: CaseIterable {
@@ -47,6 +48,7 @@ struct Undoing {
             let present = store.segment(environment, id)
             let (change, conflicts) = change.withLists(of: present)
             try change.checkUnchanged(conflicts)
+            if let present, try self.addEdit(change, of: present, in: environment) { return }
             try self.add(change, present, present?.revision, .removeSegment(environment, key: id)) {
                 .putSegment(environment, $0.definition)
             }
@@ -60,6 +62,28 @@ struct Undoing {
             try self.add(change, present, present?.revision, removal) { .putPlan($0) }
         case .organization, .environment: self.warnings.append(.notUndone(change.object.phrase))
         }
+    }
+
+    /// Takes back the edit of a segment, ID by ID; `false` if it is none, or conflicts with a later one.
+    private mutating func addEdit(
+        _ change: PastChange,
+        of present: Segment,
+        in environment: EnvironmentID
+    ) throws(Status) -> Bool {
+        guard let earlier: Segment = try change.before?.object(),
+            let later: Segment = try change.after?.object()
+        else { return false }
+        let merge = SegmentMerge(
+            mine: earlier.definition,
+            theirs: present.definition,
+            base: later.definition
+        )
+        guard merge.overlap != .conflict else { return false }
+        guard merge.merged != present.definition else { return true }
+        self.stages[.restoreObjects, default: []].append(
+            WriteRequest(command: .putSegment(environment, merge.merged), basedOn: present.revision)
+        )
+        return true
     }
 
     /// Takes back the change of an object whose rows hold whole documents.
@@ -140,8 +164,8 @@ struct Undoing {
         try since.checkAddedGroups(undoing: earlier, later)
         try since.checkShares(undoing: earlier, later)
         var current = present.definition
-        var wanted = try self.reverting(current, from: later.definition, to: earlier, change)
-        try since.keepStops(in: &wanted)
+        var wanted = try since.merge(undoing: earlier, later)
+        try since.checkStops(lackingIn: wanted)
         if present.isArchived {
             if !later.isArchived, wanted == current { return }
             guard later.isArchived else { throw change.refusal(.undoConflict, "archived") }
@@ -244,44 +268,6 @@ struct Undoing {
             )
         }
         if earlier.release != nil { self.warnings.append(.releaseStaysEnded(change.object.phrase)) }
-    }
-
-    /// The definition with the earlier values of the fields and overrides that the change set.
-    private func reverting(
-        _ present: FlagDefinition,
-        from later: FlagDefinition,
-        to earlier: Flag,
-        _ change: PastChange
-    ) throws(Status) -> FlagDefinition {
-        let changed = later.changes(since: earlier.definition)
-        let fields = changed.inOrder.filter { $0 != .overrides }
-        func byField(_ flag: FlagDefinition) -> [Flag.Field: Value] {
-            Dictionary(uniqueKeysWithValues: fields.map { ($0, flag.value(of: $0)) })
-        }
-        let merge = ThreeWayMerge(
-            undoing: byField(earlier.definition),
-            byField(later),
-            in: byField(present)
-        )
-        try change.checkUnchanged(fields.filter(merge.conflicts.contains).map(\.rawValue))
-        var wanted = present
-        for field in fields { wanted.take(field, from: earlier.definition) }
-        guard changed.contains(.overrides) else { return wanted }
-        func byPlace(_ flag: FlagDefinition) -> [[String]: Override] {
-            Dictionary(flag.targeting.overrides.map { ([$0.level.rawValue, $0.subject], $0) }) {
-                $1
-            }
-        }
-        let overrides = ThreeWayMerge(
-            undoing: byPlace(earlier.definition),
-            byPlace(later),
-            in: byPlace(present)
-        )
-        try change.checkUnchanged(
-            overrides.conflicts.isEmpty ? [] : [Flag.Field.overrides.rawValue]
-        )
-        wanted.targeting.overrides = overrides.merged.values.sorted { $0.precedes($1) }
-        return wanted
     }
 }
 

@@ -1,8 +1,9 @@
 internal import Advice
 internal import BanderaReleases
 internal import Flags
+internal import Merging
 
-/// The order of the merged rows: a topological sort of those that can decide for one user.
+/// The order of the merged rows.
 extension RankingMerge {
     /// A row with its positions in both flags.
     private struct Node {
@@ -23,28 +24,14 @@ extension RankingMerge {
     func sort(_ ranking: inout FlagRanking, added: Int) -> Bool {
         let nodes = self.nodes(of: ranking, added: added)
         let canMove = ranking.canMoveLists
-        var followers = nodes.map { _ in [Int]() }
-        var waiting = nodes.map { _ in 0 }
-        for second in nodes.indices {
-            for first in 0..<second where nodes[first].row.conflicts(with: nodes[second].row) {
-                let isSwapped = self.swaps(nodes[first], nodes[second], canMove: canMove)
-                followers[isSwapped ? second : first].append(isSwapped ? first : second)
-                waiting[isSwapped ? first : second] += 1
-            }
-        }
-        var rest = Array(nodes.indices)
-        var order: [Int] = []
-        while let first = rest.first {
+        let order = nodes.map(\.row).order {
+            self.swaps(nodes[$0], nodes[$1], canMove: canMove)
+        } breakingCycle: { rest in
             // If the two flags contradict each other, a promoted exception wins, and then the target.
-            let next =
-                rest.first { waiting[$0] == 0 }
-                ?? rest.first { !nodes[$0].isOwn && nodes[$0].row.turnsOff }
+            rest.first { !nodes[$0].isOwn && nodes[$0].row.turnsOff }
                 ?? rest.filter { nodes[$0].isOwn }.min {
                     nodes[$0].inTarget ?? 0 < nodes[$1].inTarget ?? 0
-                } ?? first
-            rest.removeAll { $0 == next }
-            order.append(next)
-            for follower in followers[next] { waiting[follower] -= 1 }
+                }
         }
         ranking.rows = order.flatMap { [nodes[$0].row, nodes[$0].repeated].compactMap(\.self) }
         ranking.moveOverridesBehindWiderStops()
@@ -78,9 +65,12 @@ extension RankingMerge {
         guard exception.row.turnsOff, other.row.share > .none,
             !self.kept.contains(exception.row.part),
             !self.freezesOverrides || ![.override, .copy].contains(other.row.form),
-            let own = exception.inSource, let passed = other.inSource
+            let own = exception.inSource
         else { return false }
-        return own < passed
+        // The rule for its group, which it has replaced in the source, can stay here for its percentage.
+        return other.inSource.map { own < $0 }
+            ?? (exception.row.isException
+                && other.row.own?.rule.clauses.key == exception.row.own?.rule.clauses.key)
     }
 
     /// An override that was written to repeat a target is one node with it, whichever flag the target is from now.
@@ -121,22 +111,5 @@ extension RankingMerge {
             }
         }
         return nodes
-    }
-}
-
-extension FlagRanking {
-    /// SDKs evaluate the narrowest override first, so one that follows a wider stop must become a rule.
-    fileprivate mutating func moveOverridesBehindWiderStops() {
-        var stops: [RankedRow] = []
-        for (index, row) in self.rows.enumerated() {
-            guard let level = row.level else { continue }
-            if row.share == .none {
-                stops.append(row)
-            } else if row.form == .override,
-                stops.contains(where: { $0.level ?? .user < level && $0.opposes(row) })
-            {
-                self.rows[index] = row.stored(as: .movedOverride, in: self.flag)
-            }
-        }
     }
 }

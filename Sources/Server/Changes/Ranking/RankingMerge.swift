@@ -1,6 +1,7 @@
 internal import Advice
 internal import BanderaReleases
 internal import Flags
+internal import Merging
 
 /// The merge of a promotion: the target keeps its exceptions, each before the rows that it preceded there.
 struct RankingMerge {

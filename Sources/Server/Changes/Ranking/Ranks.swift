@@ -1,6 +1,7 @@
 internal import Advice
 internal import BanderaReleases
 internal import Flags
+internal import Merging
 
 /// The positions of the IDs and rules of a `FlagRanking`.
 struct Ranks {

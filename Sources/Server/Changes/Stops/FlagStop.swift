@@ -2,6 +2,7 @@ internal import Advice
 internal import BanderaReleases
 internal import Declarative
 internal import Flags
+internal import Merging
 
 /// One thing that keeps a flag off, for everybody or for some.
 enum FlagStop: Hashable {

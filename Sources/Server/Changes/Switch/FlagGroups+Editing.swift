@@ -1,6 +1,7 @@
 internal import Advice
 internal import BanderaReleases
 internal import Flags
+internal import Merging
 
 /// The edits of the switch to groups.
 extension FlagGroups {
@@ -99,33 +100,16 @@ extension FlagGroups {
 
     /// Ends all groups, and keeps the exceptions and the condition of the rollout.
     mutating func removeGroups(andRules removesRules: Bool) {
-        (self.main.share, self.others, self.dormant) = (.none, [], [])
+        (self.main.share, self.dormant) = (.none, [])
+        // Groups at 0 % wait for the rollout, as after a promotion.
+        self.others.removeAll { removesRules || $0.share > .none }
         if removesRules {
             self.rules = self.rules.filter { self.flag.share(of: $0.rule.serve) == .none }
         }
     }
 
-    /// Moves the flag's audience into the conditions that it limits.
-    mutating func openAudience() {
-        let audience = self.flag.audience.clauses
-        guard !audience.isEmpty else { return }
-        let limited = { (condition: [Clause]) in
-            (audience.filter { !condition.implies([$0]) } + condition).simplified
-        }
-        for (index, own) in self.rules.enumerated() {
-            self.rules[index].yieldsTo = own.yieldsTo.map(limited)
-            if self.flag.share(of: own.rule.serve) > .none {
-                // The ID of a rule without a name follows from its first clause.
-                let clauses = own.rule.clauses
-                self.rules[index].rule.setClauses(
-                    (clauses + audience.filter { !clauses.implies([$0]) }).simplified
-                )
-            }
-        }
-        self.others = self.others.map { UserGroup(limited($0.condition), at: $0.share) }
-        self.main.condition = limited(self.main.condition)
-        self.flag.audience = Audience()
-    }
+    /// Moves the flag's audience into the conditions that it limits; a rule without a name stays one.
+    mutating func openAudience() { self.openAudience { $0.setClauses($1) } }
 
     /// A single group of plans, roles, companies or regions needs no rules.
     mutating func closeAudience() {

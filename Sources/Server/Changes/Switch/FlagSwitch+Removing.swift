@@ -1,6 +1,7 @@
 internal import Advice
 internal import BanderaReleases
 internal import Flags
+internal import Merging
 
 /// The end of an exception.
 extension FlagSwitch {

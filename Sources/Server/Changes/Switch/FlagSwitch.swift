@@ -1,6 +1,7 @@
 internal import Advice
 internal import BanderaReleases
 internal import Flags
+internal import Merging
 
 /// Turns a flag on or off for one group, and checks the result against the laws of the switch.
 struct FlagSwitch {

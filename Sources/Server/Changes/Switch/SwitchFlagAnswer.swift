@@ -67,6 +67,11 @@ extension SwitchFlagRequest: ChangeSetRequest {
         }
         commands += overrides.set.map { .setOverride(place, self.key, $0) }
         commands += patches.filter { !$0.isEmpty }.map { .updateFlag(place, self.key, $0) }
+        // An "off" that changes nothing is still compared with the changes that wait.
+        if commands.isEmpty, !self.terms.isLater {
+            patch.targets = flag.targeting.targets
+            commands = [.updateFlag(place, self.key, patch)]
+        }
         // Nothing that a colleague does at the same time keeps a flag from being turned off.
         let basis = self.isOn || self.namesUsers ? flag.revision : self.terms.basedOn
         var draft = ChangeDraft(

@@ -2,6 +2,7 @@ internal import Advice
 internal import BanderaReleases
 internal import FlagStore
 internal import Flags
+internal import Merging
 internal import Service
 internal import TimeZones
 
@@ -131,8 +132,9 @@ struct SwitchWording {
             let hidesExceptions =
                 wanted.recipientRows.contains(where: \.isException)
                 && wanted.recipientRows(since: self.flag)?.first?.row.isException == false
+            let hasLosses = !self.flag.recipientRows.groups(lackingIn: wanted).isEmpty
             return hidesExceptions
-                ? whole : self.change(to: wanted, hasLosses: true, isLater: isLater) ?? whole
+                ? whole : self.change(to: wanted, hasLosses: hasLosses, isLater: isLater) ?? whole
         }
         let (now, later): (Phrase, Phrase) =
             removed[0].row.isException

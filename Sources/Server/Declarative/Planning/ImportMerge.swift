@@ -1,6 +1,7 @@
 internal import Advice
 internal import BanderaClientProtocol
 internal import Flags
+internal import Merging
 
 /// Merges an import with what was edited since an earlier one.
 struct ImportMerge {

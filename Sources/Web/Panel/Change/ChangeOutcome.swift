@@ -59,8 +59,8 @@ struct ChangeOutcome: PanelView {
     private func scheduled(at time: Timestamp) -> ChangeStep {
         let time = ScheduleField(context: self.context).words(time)
         let text = self.tell(
-            "The change will be made on <b>\(time)</b>. If somebody changes the same fields first, it does not run and raises an alert.",
-            "El cambio se hará el <b>\(time)</b>. Si alguien cambia antes los mismos campos, no se ejecuta y genera una alerta."
+            "The change will be made on <b>\(time)</b>. If somebody makes a conflicting change first, it does not run and raises an alert.",
+            "El cambio se hará el <b>\(time)</b>. Si alguien hace antes un cambio en conflicto, no se ejecuta y genera una alerta."
         )
         return ChangeStep(
             title: self.say("Change scheduled", "Cambio programado"),

@@ -20,7 +20,7 @@ struct ProposalCommand: AsyncParsableCommand {
               bandera proposal show 120
               bandera proposal approve 120
 
-            A later change of the same fields, or a rollback of the flag, outdates a proposal. An \
+            A later change that conflicts with it, or a rollback of the flag, outdates a proposal. An \
             emergency rollback needs no approval.
             """,
         subcommands: [

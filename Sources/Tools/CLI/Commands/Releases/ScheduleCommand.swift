@@ -17,7 +17,7 @@ struct ScheduleCommand: AsyncParsableCommand {
               bandera schedule move 120 --at 2d
               bandera schedule cancel 121
 
-            The cluster makes the change once, in your name. If the same fields changed meanwhile, \
+            The cluster makes the change once, in your name. If a later change conflicts with it, \
             the flag was rolled back or you lost the permission, it raises an alert instead.
             """,
         subcommands: [List.self, Show.self, Move.self, TakeOverCommand.self, Cancel.self]

@@ -11,8 +11,8 @@ struct UndoCommand: AsyncParsableCommand {
         abstract: "Undo your last change, the last change of a flag, or the change with an ID.",
         discussion: """
             Flags, segments, plans and companies get their earlier values back, all or none. Later \
-            changes of other fields stay. Flags that were created are archived. The command fails if \
-            the same fields were changed again, or a flag was rolled back. Each further \
+            changes of other elements stay. Flags that were created are archived. The command fails if \
+            the same element was changed again, or a flag was rolled back. Each further \
             'bandera undo' or 'bandera undo KEY' goes one more change back. With --environment, the \
             command skips the changes of other environments, and refuses their IDs.
 

@@ -1,20 +1,21 @@
-internal import Advice
-internal import BanderaReleases
-internal import Flags
+package import BanderaReleases
+package import Flags
 
 /// The overrides, targets and own rules of a flag as one list, whose first match decides; locks are left out.
 ///
 /// SDKs evaluate overrides before targets, and those before rules. `stored()` serves any other order with that form:
 /// a list behind a rule becomes a rule, and a target before a wider override is repeated as an override.
-struct FlagRanking {
-    var rows: [RankedRow] = []
-    let groups: FlagGroups
+///
+/// The state machine uses both from format level 5 on, so a change of their results needs a new level.
+package struct FlagRanking {
+    package var rows: [RankedRow] = []
+    package let groups: FlagGroups
     /// The flag as it was read.
-    let flag: Flag
+    package let flag: Flag
     /// Whether an override that has become a rule is stored as an override again, where it can be.
-    var restoresOverrides = false
+    package var restoresOverrides = false
 
-    init(_ flag: Flag) {
+    package init(_ flag: Flag) {
         self.flag = flag
         self.groups = FlagGroups(flag)
         let overrides = flag.rankedOverrides.filter { !$0[0].isLocked }.map {
@@ -58,76 +59,36 @@ struct FlagRanking {
         }
     }
 
-    /// Whether a list keeps its users as a rule; a release's audience and an override for everybody precede all rules.
-    var canMoveLists: Bool {
-        (self.flag.release == nil || self.flag.audience.isEverybody)
-            && !self.flag.targeting.overrides.contains {
-                $0.level < .plan && !$0.isLocked
-            }
+    /// Other rows in place of the lists and own rules of some groups.
+    init(_ rows: [RankedRow], before groups: FlagGroups) {
+        var bare = groups
+        bare.rules = []
+        (self.rows, self.groups, self.flag) = (rows, bare, bare.stored())
     }
 
-    /// Whether a row is behind an opposing one that need not go first.
-    func isHeldBack(_ row: RankedRow, at index: Int, unless goesFirst: (RankedRow) -> Bool) -> Bool
-    {
-        self.rows[..<index].contains { $0.opposes(row) && !goesFirst($0) }
-    }
-
-    /// Moves a row up to those that go first; only its own users can get other values.
-    ///
-    /// - Returns: the opposing rows that it had to pass although they go first.
-    @discardableResult
-    mutating func raise(_ index: Int, behind goesFirst: (RankedRow) -> Bool) -> [RankedRow] {
-        let row = self.rows.remove(at: index)
-        let end = self.rows[..<index].lastIndex(where: goesFirst).map { $0 + 1 } ?? 0
-        var ahead: [RankedRow] = []
-        var passed: [RankedRow] = []
-        for other in self.rows[..<end] {
-            if goesFirst(other) || !other.opposes(row), !passed.contains(where: other.conflicts) {
-                ahead.append(other)
-            } else {
-                passed.append(other)
-            }
-        }
-        self.rows.replaceSubrange(..<end, with: ahead + [row] + passed)
-        return passed.filter { goesFirst($0) && $0.opposes(row) }
-    }
-
-    /// Whether another flag has its rows and groups, and differs only in orders that decide nothing.
-    func isRearranged(in other: Flag) -> Bool {
-        let ranking = FlagRanking(other)
-        let contents = [self, ranking].map { ranking in
-            let rows = ranking.rows
-            return (
-                Set(rows.flatMap { row in row.listings.map { $0 + [row.part.rawValue] } }),
-                Set(rows.compactMap(\.own?.rule)),
-                ranking.flag.targeting.overrides.filter(\.isLocked),
-                ranking.flag.audience
-            )
-        }
-        guard contents[0] == contents[1],
-            case let rules = other.rules(withOwn: self.groups.ownRules),
-            rules == self.flag.targeting.rules || rules == self.groups.stored().targeting.rules
-        else { return false }
-        let ranks = Ranks(self.rows)
-        let rows = ranking.rows.flatMap { row in row.parts { ranks.ids[Ranks.Entry($0, of: row)] } }
-        let positions = rows.map { ranks[$0] ?? 0 }
-        return rows.indices.allSatisfy { second in
-            !(0..<second).contains {
-                positions[$0] > positions[second] && rows[$0].conflicts(with: rows[second])
+    /// SDKs evaluate the narrowest override first, so one that follows a wider stop must become a rule.
+    package mutating func moveOverridesBehindWiderStops() {
+        var stops: [RankedRow] = []
+        for (index, row) in self.rows.enumerated() {
+            guard let level = row.level else { continue }
+            if row.share == .none {
+                stops.append(row)
+            } else if row.form == .override,
+                stops.contains(where: { $0.level ?? .user < level && $0.opposes(row) })
+            {
+                self.rows[index] = row.stored(as: .movedOverride, in: self.flag)
             }
         }
     }
 
     /// The flag that serves its rows in their order.
     ///
-    /// - Parameter keepsAudience: whether the flag's audience stays, and limits the lists that become rules.
-    func stored(keepsAudience: Bool = false) -> Flag {
+    /// - Parameter openAudience: runs if a list that gives the flag becomes a rule, which an audience would limit.
+    package func stored(openingAudience openAudience: (inout FlagGroups) -> Void) -> Flag {
         let (lists, rules) = self.listsAndRules
         var groups = self.groups
         groups.rules = rules.compactMap(\.own)
-        if !keepsAudience, rules.contains(where: { $0.list != nil && $0.share > .none }) {
-            groups.openAudience()
-        }
+        if rules.contains(where: { $0.list != nil && $0.share > .none }) { openAudience(&groups) }
         var own = groups.rules[...]
         groups.rules = Self.joined(rules).flatMap { row in
             row.list.map { Rule.moving($0, from: row.part).map(FlagGroups.OwnRule.init) }
@@ -211,5 +172,18 @@ struct FlagRanking {
             rows.remove(at: index)
         }
         return rows
+    }
+}
+
+extension Flag {
+    /// The overrides by level and variation: the locked ones from the highest level down, then the others from the lowest up.
+    package var rankedOverrides: [[Override]] {
+        guard !self.targeting.overrides.isEmpty else { return [] }
+        let ranks = Dictionary(grouping: self.targeting.overrides) {
+            $0.isLocked ? $0.level.depth : 2 * OverrideLevel.user.depth + 1 - $0.level.depth
+        }
+        return ranks.sorted { $0.key < $1.key }.flatMap { _, overrides in
+            Dictionary(grouping: overrides, by: \.variation).sorted { $0.key < $1.key }.map(\.value)
+        }
     }
 }

@@ -1,0 +1,35 @@
+internal import Flags
+
+/// Bounds the merges of one log entry, in about the time that one ID takes; the changes beyond it conflict by field.
+struct MergeBudget {
+    private static let unitsMax = 150_000
+    /// The cost of any merge.
+    private static let fixedUnits = 100
+
+    private var units = Self.unitsMax
+
+    /// - Parameter steps: the number of earlier schedules that are applied to the flag first.
+    mutating func spend(on flag: Flag, steps: Int = 0) -> Bool {
+        let targeting = flag.targeting
+        let rows = targeting.rules.count + targeting.targets.count
+        let values =
+            targeting.overrides.count + targeting.targets.reduce(0) { $0 + $1.values.count }
+            + targeting.rules.flatMap(\.clauses).reduce(0) { $0 + $1.values.count }
+        return self.spend(
+            values + rows * rows / 8 + steps * (1 + (targeting.overrides.count + rows) / 4)
+        )
+    }
+
+    mutating func spend(on segment: SegmentDefinition) -> Bool {
+        self.spend(
+            segment.included.count + segment.excluded.count
+                + segment.rules.joined().reduce(0) { $0 + $1.values.count }
+        )
+    }
+
+    private mutating func spend(_ units: Int) -> Bool {
+        guard units + Self.fixedUnits <= self.units else { return false }
+        self.units -= units + Self.fixedUnits
+        return true
+    }
+}

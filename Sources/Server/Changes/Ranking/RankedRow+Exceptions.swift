@@ -1,0 +1,47 @@
+internal import Advice
+internal import BanderaReleases
+internal import Flags
+internal import Merging
+
+/// The exceptions of the switch among the rows of a flag.
+extension RankedRow {
+    /// Whether it is a rule without a name that turns the flag off for a group.
+    private var stopsGroup: Bool {
+        guard self.isStop, let rule = self.own?.rule else { return false }
+        return !rule.clauses.isEmpty && !rule.isNamed
+    }
+
+    /// Whether it is a rule without a name that turns the flag off for a group, and yields to no other.
+    var isException: Bool { self.stopsGroup && self.own?.yieldsTo.isEmpty == true }
+
+    /// Whether it is an exception, or a target that is off.
+    var turnsOff: Bool { self.isException || self.form == .target && self.share == .none }
+
+    /// The row for messages.
+    var decider: Decider? { self.list.map(Decider.target) ?? self.own.map { .rule($0.rule) } }
+
+    /// The order of the switch: users, stopped companies, exceptions, companies, exceptions of plans, and the rest.
+    ///
+    /// - Parameter movesCompanies: whether the targets of companies can go behind an exception.
+    func outranks(_ row: RankedRow, movesCompanies: Bool) -> Bool {
+        if row.level == .user { return false }
+        if self.level == .user { return true }
+        if row.level == .company {
+            return self.stopsGroup && self.opposes(row)
+                && !["plan", "company"].contains(self.field)
+        }
+        guard let list = self.list else { return row.list != nil && self.isException }
+        guard self.level == .company else {
+            return !Audience.fields.contains { $0.attribute == list.field }
+        }
+        return row.field == "plan"
+            || row.listed["company"] == nil && (self.form == .override || !movesCompanies)
+    }
+}
+
+extension [RankedRow] {
+    /// The same rows for messages.
+    func recipientRows(of flag: Flag) -> [RecipientRow] {
+        self.compactMap(\.decider).compactMap { RecipientRow($0, of: flag) }
+    }
+}

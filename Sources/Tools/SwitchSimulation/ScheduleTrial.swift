@@ -1,0 +1,91 @@
+internal import Advice
+internal import BanderaClientProtocol
+internal import BanderaReleases
+internal import Flags
+
+/// Commands that are scheduled, and another one before their time: the result must have the edits of all.
+struct ScheduleTrial {
+    enum Outcome {
+        /// A command was refused, alone or after the others.
+        case void
+        case conflict
+        case merged
+        case broken(String, [Flag])
+    }
+
+    let scheduled: [SwitchCommand]
+    let other: SwitchCommand
+
+    var text: String {
+        "\(self.scheduled.map(\.text)) for later, and then '\(self.other.text)'"
+    }
+
+    func run(in start: SwitchWorld, among crowd: Crowd) -> Outcome {
+        var (waiting, alone, inTurn) = (start, start, start)
+        var isEdit = true
+        do {
+            _ = try inTurn.run(self.other.request)
+            for (index, command) in self.scheduled.enumerated() {
+                let before = alone.flag
+                try waiting.schedule(command.request, hours: Int64(index + 1))
+                _ = try [alone.run(command.request), inTurn.run(command.request)]
+                isEdit = isEdit && command.edits(before, to: alone.flag)
+            }
+            _ = try waiting.run(self.other.request)
+        } catch {
+            return .void
+        }
+        guard let base = start.flag, let mine = alone.flag, let theirs = waiting.flag,
+            let sequence = inTurn.flag
+        else { return .void }
+        let merged: Flag
+        do {
+            guard let flag = try waiting.scheduledFlag() else { return .conflict }
+            merged = flag
+        } catch {
+            return .broken("a schedule cannot run", [mine, theirs])
+        }
+        let sets = [base, mine, theirs, sequence, merged].map(crowd.holders)
+        let (had, own, given, expected, has) = (sets[0], sets[1], sets[2], sets[3], sets[4])
+        // The authors of the schedules did not know a new stop, so it also holds for the users whom they name.
+        let stopped = self.other.stoppedUsers
+        // A list that has become a rule keeps its place behind a scheduled stop.
+        let behind =
+            base.targeting.rules.contains(where: \.isMovedList)
+            ? self.scheduled.flatMap(\.stoppedUsers) : []
+        let gained = own.union(given).subtracting(had)
+        let least = own.intersection(given).union(gained).intersection(expected)
+            .subtracting(stopped.union(behind))
+        let unlisted = SwitchLaws(from: theirs, to: theirs, among: crowd).unlisted(
+            self.other.edits(base, to: theirs) ? stopped.subtracting(given) : [],
+            against: self.other
+        )
+        // Users who were named while a stop waited keep the flag.
+        let named = self.other.namedUsers.intersection(given)
+        let most = expected.union(isEdit ? own.intersection(given) : given).union(named)
+            .subtracting(unlisted)
+        let laws = SwitchLaws(from: base, to: merged, among: crowd)
+        let fault =
+            laws.naming(least.subtracting(has), "an edit is lost for")
+            ?? laws.naming(has.subtracting(most), "a stop is lost for") ?? laws.violationByStoring
+        return fault.map { .broken($0, [mine, theirs, merged]) } ?? .merged
+    }
+}
+
+extension SwitchCommand {
+    fileprivate var stoppedUsers: Set<Int> { self.request.isOn ? [] : self.members ?? [] }
+
+    fileprivate var namedUsers: Set<Int> {
+        self.request.isOn && !self.request.users.isEmpty ? self.members ?? [] : []
+    }
+
+    /// Whether all that it asks for shows in its change of a flag, which is all that a merge can know.
+    fileprivate func edits(_ before: Flag?, to after: Flag?) -> Bool {
+        guard let before, let after, !self.request.isExclusive else { return false }
+        guard !self.request.isOn else { return before != after }
+        let exceptions = [before, after].map {
+            Set($0.recipientRows.filter(\.isException).map(\.group.condition.key))
+        }
+        return !exceptions[1].isSubset(of: exceptions[0])
+    }
+}
