@@ -9223,7 +9223,7 @@ static const cgrpc_file files[] = {
         "\010Transfer\022\033.bandera.v1.TransferRequest\032\034.bandera.v1.TransferResponse\042\000B\134\012"
         "\012"
         "bandera.v1B\014ChangesProtoP\001Z1bandera.example/proto/bandera/client/v1;banderav1\252\002\012"
-        "Bandera.V1J\221p\012"
+        "Bandera.V1J\276p\012"
         "N\012"
         "\001\014\022\003\000\000\000\032D Change sets: planned, and then made, proposed or scheduled as one.\012"
         "\012"
@@ -9534,9 +9534,9 @@ static const cgrpc_file files[] = {
         "u\012"
         "\004\004\010\002\003\022\003\000\000\000\032h Such as `rules` or `overrides/company/globex`. Empty = the object is not created, restored or removed.\012"
         "\012"
-        "\231\001\012"
-        "\004\004\010\002\004\022\003\000\000\000\032\213\001 `rollback` (or an undo), `turned_off`, `scheduled`, `unchanged` (in the named source), or `ignored` (changed there,\012"
-        " but under `ignore`).\012"
+        "\306\001\012"
+        "\004\004\010\002\004\022\003\000\000\000\032\270\001 `rollback` (or an undo), `turned_off`, `scheduled`, `unchanged` (in the named source), `merged` (only some\012"
+        " elements changed there), or `ignored` (changed there, but under `ignore`).\012"
         "\012"
         "o\012"
         "\004\004\010\002\005\022\003\000\000\000\032b The revision that rolled back or turned off, or the ID of the scheduled change set; otherwise 0.\012"
@@ -9846,7 +9846,7 @@ static const cgrpc_file files[] = {
         "M\012"
         "\004\004\027\002\006\022\003\000\000\000\032@ The object's revision after the change; 0 until it is applied.\012"
         "P\001b\006proto3",
-        21199,
+        21244,
     },
     {
         "bandera/client/v1/notifications.proto",

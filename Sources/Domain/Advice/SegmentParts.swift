@@ -24,10 +24,27 @@ extension SegmentDefinition {
     private static func partName(of key: String) -> String { "Part of \(key)" }
 
     /// The key of the segment that it is a part of, or else its own.
-    var wholeKey: String {
+    package var wholeKey: String {
         let whole = SegmentDefinition(key: String(self.key.dropLast(".part-01".count)))
         return self.isPart(of: whole.key) && whole.partKeys.contains(self.key)
             ? whole.key : self.key
+    }
+
+    /// Whether it is a part, or has the rule that names them.
+    package var mentionsParts: Bool {
+        self.wholeKey != self.key || self.segmentKeys.contains(self.partKeys[0])
+    }
+
+    /// Whether one segment can store it.
+    package var needsNoParts: Bool {
+        self.included.count <= FlagsLimits.segmentEntriesMax
+            && self.sizeInBytes <= FlagsLimits.segmentBytesMax
+    }
+
+    /// The key of the whole that a stored segment belongs to, if that has parts in one of some states.
+    package static func dividedKey(of key: String, in states: [(String) -> Segment?]) -> String? {
+        let whole = states.lazy.compactMap { $0(key) }.first?.definition.wholeKey ?? key
+        return states.contains { $0(whole)?.definition.parts($0).isEmpty == false } ? whole : nil
     }
 
     /// Its parts; empty if it has none, or if somebody has made one mean something else.
@@ -57,10 +74,9 @@ extension SegmentDefinition {
             try TextRules.checkCount(self.included.count, .includedEntries, max: entriesMax)
         }
         var all = [self]
-        let fits =
-            self.included.count <= FlagsLimits.segmentEntriesMax
-            && self.sizeInBytes <= FlagsLimits.segmentBytesMax
-        if !fits, !self.included.isEmpty, Set(self.segmentKeys).isDisjoint(with: self.partKeys) {
+        if !self.needsNoParts, !self.included.isEmpty,
+            Set(self.segmentKeys).isDisjoint(with: self.partKeys)
+        {
             all[0].included = []
             all[0].rules.append(self.partsRule)
             try all[0].validate()
@@ -103,6 +119,18 @@ extension SegmentDefinition {
 }
 
 extension Segment {
+    fileprivate init(unstored definition: SegmentDefinition) {
+        let time = Timestamp(milliseconds: 0)
+        self.init(
+            definition: definition,
+            createdAt: time,
+            createdBy: "",
+            updatedAt: time,
+            updatedBy: "",
+            revision: .zero
+        )
+    }
+
     /// The segment as people see it: with the entries of its parts, and their last change.
     package func joined(_ lookup: (String) -> Segment?) -> Segment {
         var whole = self
@@ -138,5 +166,43 @@ extension [Segment] {
         let lookup = self.lookup
         let parts = Set(self.flatMap { $0.definition.parts(lookup).map(\.key) })
         return self.filter { !parts.contains($0.key) }.map { $0.joined(lookup) }
+    }
+}
+
+extension [ChangePart] {
+    /// The changes with one for each divided segment, in place of those that store it.
+    ///
+    /// - Parameter lookup: finds the stored segments before the changes.
+    package func joined(
+        except divided: Set<ChangedObject> = [],
+        _ lookup: @escaping (EnvironmentID, String) -> Segment?
+    ) -> [ChangePart] {
+        var results: [ChangedObject: Segment?] = [:]
+        for part in self {
+            if case .putSegment(_, let segment) = part.command {
+                results[part.object] = Segment(unstored: segment)
+            } else if case .removeSegment = part.command {
+                results[part.object] = .some(nil)
+            }
+        }
+        guard !results.isEmpty else { return self }
+        var seen: Set<ChangedObject> = []
+        return self.reversed().compactMap { part in
+            guard part.object.kind == .segment, let place = part.place else { return part }
+            let object = { ChangedObject(.segment, $0, in: place.environment) }
+            let before = { lookup(place, $0) }
+            let after = { (key: String) in results[object(key)] ?? before(key) }
+            guard
+                let key = SegmentDefinition.dividedKey(
+                    of: part.object.subject,
+                    in: [after, before]
+                ), !divided.contains(object(key))
+            else { return part }
+            guard seen.insert(object(key)).inserted else { return nil }
+            let whole = after(key)?.definition.joined(after)
+            return ChangePart(
+                whole.map { .putSegment(place, $0) } ?? .removeSegment(place, key: key)
+            )
+        }.reversed()
     }
 }

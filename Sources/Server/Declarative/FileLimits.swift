@@ -23,6 +23,8 @@ package struct FileLimits: Sendable {
     static let problemsShownMax = 50
     /// Fields of one object that a warning names.
     static let fieldsNamedMax = 8
+    /// IDs that an answer lists of those that a segment with parts gains or loses.
+    static let idsListedMax = 1_000
     /// Objects whose histories are read one by one; for more, all rows are read once.
     static let historiesReadMax = 32
     /// Rows of history in the error of a change that came too late.

@@ -868,7 +868,8 @@ package struct FileDrift: Hashable, Sendable {
     /// Empty = the object is not created, restored or removed.
     package var fields: [String]
     /// `rollback` (or an undo), `turned_off`, `scheduled`, `unchanged` (in the named source),
-    /// or `ignored` (changed there, but under `ignore`).
+    /// `merged` (only some elements changed there), or `ignored` (changed there, but under
+    /// `ignore`).
     package var cause: String
     /// The revision that rolled back or turned off, or the ID of the scheduled change set;
     /// otherwise 0.

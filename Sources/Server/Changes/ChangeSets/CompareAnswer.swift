@@ -1,3 +1,4 @@
+internal import Advice
 package import BanderaClientProtocol
 package import BanderaWire
 internal import Declarative
@@ -21,9 +22,11 @@ extension CompareRequest: ServedRequest {
                     ? Self.difference(kind, key, first, second) {
                         state.definition(of: key, in: $0)
                     }
-                    : Self.difference(kind, key, first, second) {
-                        state.store.segment($0, key)?.definition
-                    }
+                    : Self.difference(kind, key, first, second) { place in
+                        state.store.segment(place, key)?.definition.joined {
+                            state.store.segment(place, $0)
+                        }
+                    }?.brief
             }
             let page = AnswerPage(all, limit: self.limit, bytesMax: bytesMax) {
                 CompareResponse(revision: state.store.applied, differences: [$0])
@@ -50,7 +53,7 @@ extension CompareRequest: ServedRequest {
         }
         for environment in [first, second] where self.flags.isEmpty {
             flags += store.view(of: environment)?.unsortedFlags.map(\.flag.key.rawValue) ?? []
-            segments += store.segments(in: environment)?.map(\.definition.key) ?? []
+            segments += store.segments(in: environment)?.joined.map(\.definition.key) ?? []
         }
         return [("flag", flags), ("segment", segments)].flatMap { kind, keys in
             Set(keys).filter { "\(kind)/\($0)" > self.after }.sorted().map { (kind: kind, key: $0) }

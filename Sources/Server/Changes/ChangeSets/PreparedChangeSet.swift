@@ -2,6 +2,7 @@ internal import Advice
 package import BanderaClientProtocol
 internal import BanderaCrypto
 package import BanderaWire
+internal import Declarative
 package import FlagStore
 package import Flags
 internal import Measurement
@@ -147,7 +148,9 @@ extension ChangeResponse {
             at: plan.at,
             counts: plan.objects.counts,
             // Released methods, which have no summary, list whole objects.
-            changes: plan.listed(terms).map { plan.summary == nil ? $0.change : $0.abridgedChange },
+            changes: plan.listed(terms).map {
+                (plan.summary == nil ? $0.change : $0.abridgedChange).brief
+            },
             warnings: plan.warnings.map(\.english),
             effects: (terms.isProposal ? plan.impact.onceApproved : plan.impact).effects,
             rights: plan.requiredRights,

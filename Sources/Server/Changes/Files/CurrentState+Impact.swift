@@ -125,7 +125,7 @@ private struct Objects {
     /// Adds the object of a step as the step leaves it.
     mutating func take(_ step: ApplyStep, over base: FlagSource) {
         let key = FlagKey(step.difference.subject)
-        if case .putSegment(_, let definition) = step.commands.first {
+        if let definition = step.segment {
             self.segments[definition.key] = definition
         } else if let definition = step.definition {
             self.flags[key] = Flag(creating: definition, time: self.now, actor: "", revision: .zero)

@@ -31,20 +31,19 @@ struct FileComparison: Sendable {
         protected: Protection,
         in context: PlanningContext
     ) throws(Status) {
-        let source = try NamedSource(
-            of: all.plan,
-            owner: all.owner,
-            protected: protected.causes,
-            in: context
-        )
-        let causes = source?.merge.causes ?? protected.causes
+        let whole = all.plan.joining(protected.causes, of: all.owner)
+        let source = try NamedSource(of: all.plan, owner: all.owner, protected: whole, in: context)
+        let (causes, merged) = (source?.merge.causes ?? whole, source?.merge.merged ?? [:])
         let drift = FileDrift.list(causes, of: all.owner)
         self.plan = try Status.declaring { () throws(FileFailure) in
-            let plan = try all.plan.keeping([all.owner: drift]) { step, flag in
+            let plan = try all.plan.keeping([all.owner: drift], merged: merged) { step, flag in
                 let object = step.change.object
                 let unchanged = (causes[object] ?? [:]).filter { $0.value == .unchanged }
                 let kept = FieldSet(unchanged.keys.compactMap(ObjectFields.field))
-                let lists = protected.amend(&flag, of: object, kept: kept)
+                let lists =
+                    merged[object] == nil
+                    ? protected.amend(&flag, of: object, kept: kept)
+                    : protected.amend(merged: &flag, of: object)
                 return FileDrift.list([object: lists], of: all.owner)
             }
             if !plan.request.comparesOnly {
@@ -114,7 +113,7 @@ struct FileComparison: Sendable {
         }
         .sorted { $0.key.lexicographicallyPrecedes($1.key) }
         .map { ChangeTally(action: $0.key[0], kind: $0.key[1], count: .init($0.value.count)) }
-        self.answer.changes = plan.steps.prefix(plan.request.terms.listedCount).map(\.change)
+        self.answer.changes = plan.steps.prefix(plan.request.terms.listedCount).map(\.change.brief)
         self.answer.warnings = Array(shown) + (rest > 0 ? ["there are \(rest) more warnings"] : [])
         self.answer.drift = Array(
             plan.drift.prefix(min(plan.request.terms.listedCount, ChangeSetLimits.partsMax))
@@ -218,11 +217,13 @@ extension FilePlan {
         return store.schedules(of: owner)
             .compactMap { stored in
                 guard let at = stored.set.at, !ended.contains(stored.set.id),
-                    let object = stored.parts.lazy.map(\.object).first(where: changed.contains)
+                    let object = self.current.joining(Array(stored.parts)).lazy.map(\.object).first(
+                        where: changed.contains
+                    )
                 else { return nil }
                 return
                     "change set \(stored.set.id) is scheduled to change \(object.phrase.english) "
-                    + "at \(context.scheduledTime(at, of: owner)); a change of the same fields stops it"
+                    + "at \(context.scheduledTime(at, of: owner)); a conflicting change stops it"
             }
     }
 
@@ -242,7 +243,8 @@ extension FilePlan {
         let changed = self.changedObjects.union(self.drift.map(\.object))
         let places = Set(self.files.merged.places)
         return waiting.reversed().compactMap { set in
-            let part = context.store.changeSet(set.id, of: owner)?.parts.first { part in
+            let parts = context.store.changeSet(set.id, of: owner).map { Array($0.parts) } ?? []
+            let part = self.current.joining(parts).first { part in
                 guard case .createFlag = part.command else {
                     return unchanged.contains(part.object)
                 }

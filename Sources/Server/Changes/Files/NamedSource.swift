@@ -59,9 +59,11 @@ struct NamedSource: Sendable {
             protected: protected,
             anticipated: earlier
         ) { id, hasValue in
-            guard let state = store.changeSet(id, of: owner)?.set.state else { return true }
-            // A set that was taken over or moved runs under another ID.
-            return state == .applied || state == .cancelled && hasValue || anticipated.contains(id)
+            guard let set = store.changeSet(id, of: owner)?.set else { return true }
+            // A set that was taken over or moved runs under the ID of the one that ended it.
+            return set.state == .applied || anticipated.contains(id)
+                || set.state == .cancelled && hasValue
+                    && sets.contains { $0.id > id && $0.createdAt == set.finishedAt }
         } isOwed: { id, object, field in
             guard let set = store.changeSet(id, of: owner)?.set else { return false }
             // A rejected proposal is reviewed again, but a cancelled schedule must not return.
@@ -83,7 +85,11 @@ struct NamedSource: Sendable {
                 && !anticipated.contains(set.id)
         }
         do throws(FlagsError) {
-            self.amendments = try merge.amend(schedules, hasSameTime: hasSameTime)
+            self.amendments = try merge.amend(
+                schedules,
+                mergesWaitingChanges: store.cluster.format >= FormatLevel.fifth,
+                hasSameTime: hasSameTime
+            )
         } catch {
             throw .invalid(error.phrase)
         }

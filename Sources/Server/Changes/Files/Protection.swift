@@ -35,6 +35,18 @@ struct Protection: Sendable {
         return search.causes { $0.isInList && given[$0] == nil }
     }
 
+    /// The same for a flag whose lists were merged, and can lack a stop only where both sides have changed one element.
+    func amend(merged flag: inout FlagDefinition, of object: ChangedObject) -> [String: DriftCause]
+    {
+        guard let search = self.stops[object] else { return [:] }
+        let merged = Flag(unstored: flag)
+        let given = merged.stops
+        let causes = search.causes { $0.isInList && given[$0] == nil }
+        guard !causes.isEmpty else { return [:] }
+        flag.keep(Set(search.found.keys), of: search.present, against: merged, kept: [])
+        return causes
+    }
+
     private func adding(_ isCounted: (FlagStop) -> Bool) -> DriftCauses {
         let stopped = self.stops.mapValues { $0.causes(of: isCounted) }.filter { !$1.isEmpty }
         return self.causes.merging(stopped) { $0.merging($1) { first, _ in first } }

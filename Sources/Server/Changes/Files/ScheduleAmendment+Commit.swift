@@ -45,7 +45,11 @@ extension ScheduleAmendment {
             }
         }
         let write = WriteRequest(command: self.cancellation, reason: reason)
-        _ = try await context.commit(write, answer: nil)
+        do throws(Status) { _ = try await context.commit(write, answer: nil) } catch {
+            // The change set of the files can have ended it.
+            let state = try await context.host.state()
+            if state.changeSet(self.set.id, of: owner)?.set.isWaiting == true { throw error }
+        }
         return nil
     }
 

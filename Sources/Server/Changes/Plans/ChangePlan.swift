@@ -179,6 +179,8 @@ extension ChangePlan {
         in context: PlanningContext
     ) {
         self.result = SharedStore(after)
+        let before = self.before
+        self.objects.joinSegments(from: before, to: after)
         self.impact = after.impact(
             of: self.effects,
             causedBy: !self.isAtomic && asked.count == 1 ? asked[0].command : nil,

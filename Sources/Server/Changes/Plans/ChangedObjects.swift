@@ -1,3 +1,4 @@
+internal import Advice
 package import BanderaClientProtocol
 package import FlagStore
 package import Flags
@@ -41,6 +42,43 @@ package struct ChangedObjects: Sendable {
                 )
             )
         }
+    }
+
+    /// Puts each segment in place of the changes that store it in parts; no effects may follow.
+    mutating func joinSegments(from before: FlagStore, to after: FlagStore) {
+        var seen: Set<[String]> = []
+        self.items = self.items.reversed().compactMap { item in
+            guard case .history(let row) = item.last, row.kind == .segment else { return item }
+            let place = EnvironmentID(organization: row.organization, environment: row.environment)
+            let states = [before, after].map { store in { store.segment(place, $0) } }
+            guard let key = SegmentDefinition.dividedKey(of: item.subject, in: states) else {
+                return item
+            }
+            guard seen.insert([item.environment, key]).inserted else { return nil }
+            let documents = states.map { $0(key)?.joined($0).document ?? .null }
+            let whole = ObjectHistoryRow(
+                organization: row.organization,
+                environment: row.environment,
+                kind: row.kind,
+                subject: key,
+                revision: row.revision,
+                time: row.time,
+                actor: row.actor,
+                action: row.action,
+                reason: row.reason,
+                before: documents[0],
+                after: documents[1],
+                token: row.token
+            )
+            return Item(
+                kind: item.kind,
+                environment: item.environment,
+                subject: key,
+                first: .history(whole),
+                last: .history(whole),
+                part: item.part
+            )
+        }.reversed()
     }
 
     /// Whether effects change one of the objects again.

@@ -54,6 +54,19 @@ extension DesiredState {
             self.flags[index].keep(names, of: present)
         }
     }
+
+    /// Replaces some flags and segments by complete documents.
+    mutating func take(_ documents: [ChangedObject: Value]) throws(FlagsError) {
+        for (index, item) in self.segments.enumerated() {
+            guard let document = documents[item.object] else { continue }
+            self.segments[index].definition = try SegmentDefinition(document: document)
+        }
+        for (index, item) in self.flags.enumerated() {
+            guard let document = documents[item.object] else { continue }
+            self.flags[index].definition = try FlagDefinition(document: document)
+            self.flags[index].ignored = []
+        }
+    }
 }
 
 extension DesiredState.PlacedSegment {

@@ -6,6 +6,8 @@ package import Flags
 package enum DriftCause: Hashable, Sendable {
     /// The source has not changed the field.
     case unchanged
+    /// The source has changed some elements of a list, and others have changed the rest.
+    case merged
     /// The source has changed a field that it lists under `ignore`.
     case ignored
     /// The rollback or the undo with this revision took the value back.
@@ -17,6 +19,18 @@ package enum DriftCause: Hashable, Sendable {
     /// The flag was archived, and not by a file.
     case archived
 
+    fileprivate var inAnswers: (name: String, revision: Revision) {
+        switch self {
+        case .unchanged: ("unchanged", .zero)
+        case .merged: ("merged", .zero)
+        case .ignored: ("ignored", .zero)
+        case .archived: (FileDrift.archived, .zero)
+        case .rollback(let revision): ("rollback", revision)
+        case .turnedOff(let revision): ("turned_off", revision)
+        case .scheduled(let id): ("scheduled", id)
+        }
+    }
+
     var isStop: Bool { if case .turnedOff = self { true } else { false } }
 
     var isSchedule: Bool { if case .scheduled = self { true } else { false } }
@@ -25,7 +39,7 @@ package enum DriftCause: Hashable, Sendable {
     func isLater(than revision: Revision) -> Bool {
         switch self {
         case .rollback(let own), .turnedOff(let own), .scheduled(let own): own > revision
-        case .unchanged, .ignored, .archived: false
+        case .unchanged, .merged, .ignored, .archived: false
         }
     }
 }
@@ -55,25 +69,33 @@ extension FileDrift {
             fields: names.filter { $0 != ObjectFields.existence }.sorted(),
             cause: ""
         )
-        switch cause {
-        case .unchanged: self.cause = "unchanged"
-        case .ignored: self.cause = "ignored"
-        case .archived: self.cause = Self.archived
-        case .rollback(let revision):
-            self.cause = "rollback"
-            self.revision = revision
-        case .turnedOff(let revision):
-            self.cause = Self.turnedOff
-            self.revision = revision
-        case .scheduled(let id):
-            self.cause = "scheduled"
-            self.revision = id
+        (self.cause, self.revision) = cause.inAnswers
+    }
+
+    /// The inverse of `list`.
+    package static func causes(of list: [FileDrift]) -> DriftCauses {
+        var causes: DriftCauses = [:]
+        for drift in list {
+            let cause = drift.knownCause
+            for name in drift.fields.isEmpty ? [ObjectFields.existence] : drift.fields {
+                causes[drift.object, default: [:]][name] = cause
+            }
         }
+        return causes
+    }
+
+    /// That of a later release counts as `unchanged`.
+    private var knownCause: DriftCause {
+        let revision = self.revision
+        let all: [DriftCause] = [
+            .merged, .ignored, .archived, .rollback(revision), .turnedOff(revision),
+            .scheduled(revision),
+        ]
+        return all.first { $0.inAnswers.name == self.cause } ?? .unchanged
     }
 
     /// The `cause` that refuses the files.
     static let archived = "archived"
-    private static let turnedOff = "turned_off"
 
     /// The object that differs.
     package var object: ChangedObject {
@@ -87,12 +109,14 @@ extension FileDrift {
             self.object.kind == .flag && self.fields.contains(Flag.Field.status.rawValue)
             && place.flatMap { current.flags[$0]?[FlagKey(self.subject)] }?.status == .rolledBack
         let subject = self.object.phrase(naming: self.fields)
-        return switch self.cause {
-        case "ignored": .editIgnored(subject)
-        case "rollback": .driftOfRollback(subject, self.revision)
-        case Self.turnedOff: .driftOfStop(subject, self.revision)
-        case "scheduled": .driftOfSchedule(subject, self.revision)
-        default: isRolledBack ? .driftOfEmergency(subject) : .driftOfSource(subject)
+        return switch self.knownCause {
+        case .merged: .driftInList(subject)
+        case .ignored: .editIgnored(subject)
+        case .rollback: .driftOfRollback(subject, self.revision)
+        case .turnedOff: .driftOfStop(subject, self.revision)
+        case .scheduled: .driftOfSchedule(subject, self.revision)
+        case .unchanged, .archived:
+            isRolledBack ? .driftOfEmergency(subject) : .driftOfSource(subject)
         }
     }
 }

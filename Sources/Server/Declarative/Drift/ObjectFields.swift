@@ -1,14 +1,21 @@
 package import BanderaClientProtocol
 package import Flags
+internal import Merging
 
 /// An object as the units that a file can write or leave alone: its existence, each field, and each override.
 package struct ObjectFields: Sendable {
     /// The name of the unit that an object has while it exists and is not archived.
     package static let existence = ""
+    /// The name of a segment's list of IDs.
+    static let included = "included"
+    private static let flagLists = FlagMerge.fields.inOrder
+        .filter { $0 != .rollout && $0 != .overrides }.map(\.rawValue)
     private static let overridePrefix = "\(Flag.Field.overrides.rawValue)/"
 
     /// The JSON of the units that are not empty, by name.
     var values: [String: String] = [:]
+    /// The units that were read as lists of elements.
+    package private(set) var lists: [String: [Value]] = [:]
 
     /// Reads a document, which is null if the object does not exist.
     package init(_ document: Value) {
@@ -23,6 +30,7 @@ package struct ObjectFields: Sendable {
                 }
             } else if field.name != "revision" {
                 self.values[field.name] = field.value.json
+                if Self.isList(field.name) { self.lists[field.name] = field.value.arrayItems }
             }
         }
     }
@@ -32,7 +40,8 @@ package struct ObjectFields: Sendable {
         var fields: [Value.Field] = []
         var overrides: [Value] = []
         for (name, json) in self.values.sorted(by: <) where name != Self.existence {
-            let value = try JSONReader.typed(Array(json.utf8))
+            let bounds = JSONReader.Bounds(bytesMax: json.utf8.count, valuesMax: json.utf8.count)
+            let value = try JSONReader.typed(Array(json.utf8), within: bounds)
             if Self.field(of: name) == .overrides {
                 overrides.append(value)
             } else {
@@ -64,6 +73,20 @@ package struct ObjectFields: Sendable {
 
     private func units(differingFrom other: ObjectFields) -> Set<String> {
         Set(self.values.keys).union(other.values.keys).filter { self[$0] != other[$0] }
+    }
+
+    /// The units of a kind of objects that have elements.
+    static func listNames(of kind: ChangedObject.Kind) -> [String] {
+        switch kind {
+        case .flag: Self.flagLists
+        case .segment: [Self.included, "excluded", Flag.Field.rules.rawValue]
+        default: []
+        }
+    }
+
+    /// Whether a unit of a flag or a segment has elements.
+    package static func isList(_ name: String) -> Bool {
+        Self.flagLists.contains(name) || Self.listNames(of: .segment).contains(name)
     }
 
     /// The name of an override, such as `overrides/company/globex`.

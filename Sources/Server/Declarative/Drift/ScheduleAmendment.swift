@@ -17,30 +17,40 @@ package struct ScheduleAmendment: Sendable {
     /// - Parameters:
     ///   - settled: whether an object will match the files before the schedule runs.
     ///   - resent: the objects that the files schedule for the same time themselves.
+    ///   - isMerged: whether the cluster merges the files' edits of other elements into the schedule.
     init?(
         of stored: StoredChangeSet,
+        in current: CurrentState,
         after edits: [ChangedObject: SourceEdit],
         settled: (ChangedObject) -> Bool,
-        resent: Set<ChangedObject>
+        resent: Set<ChangedObject>,
+        isMerged: Bool
     ) throws(FlagsError) {
         self.set = stored.set
         var runs: [(object: ChangedObject, commands: [Command])] = []
-        for part in stored.parts {
+        for part in current.joining(Array(stored.parts)) {
             if runs.last?.object != part.object { runs.append((part.object, [])) }
             runs[runs.count - 1].commands += part.command.singleChanges
         }
         for (object, old) in runs {
             var new = old
-            if let edit = edits[object] {
-                if let whole = try edit.redefining(old, isSettled: settled(object)) {
-                    new = whole
-                    self.redefined.insert(object)
-                } else {
-                    new = old.compactMap(edit.remainder)
-                }
+            if var edit = edits[object] {
+                // A flag that a schedule creates or restores does not follow the present lists.
+                if object.kind == .flag, old.first?.statedFields?.names == nil { edit.lists = [:] }
+                let carried = try old.map(edit.carried)
+                let isOverruled = carried.contains(where: \.isOverruled)
+                let commands = carried.compactMap(\.0)
+                let whole = try edit.redefining(
+                    commands,
+                    isSettled: settled(object),
+                    isOverruled: isOverruled
+                )
+                if whole != nil { self.redefined.insert(object) }
+                new = whole ?? commands.compactMap(edit.remainder)
+                if isOverruled || new != (isMerged ? commands : old) { self.objects.insert(object) }
             }
-            if new != old { self.objects.insert(object) }
-            if !resent.contains(object) { self.rest += new }
+            guard !resent.contains(object) else { continue }
+            for command in new { self.rest += try current.dividing(command).map(\.command) }
         }
         if self.objects.isEmpty { return nil }
     }

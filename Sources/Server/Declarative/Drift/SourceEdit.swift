@@ -6,6 +6,45 @@ struct SourceEdit: Sendable {
     let base: SourceRecord
     /// Empty if the object is pruned.
     let file: ObjectFields
+    /// The lists whose elements are known, by name.
+    var lists: [String: ListChange] = [:]
+
+    /// The object that the file leads to.
+    private var result: ObjectFields {
+        var result = self.file
+        for (name, list) in self.lists {
+            result.values[name] = list.after.isEmpty ? nil : Value.array(list.after).json
+        }
+        return result
+    }
+
+    /// A scheduled command with the edits of its lists, and whether they take an element from it; `nil` if nothing remains.
+    func carried(into command: Command) throws(FlagsError) -> (Command?, isOverruled: Bool) {
+        var isOverruled = false
+        var settled: FieldSet<Flag.Field> = []
+        func carrying(_ document: Value, _ isStated: (String) -> Bool) -> Value {
+            var fields = document.fields
+            for (name, change) in self.lists where isStated(name) {
+                let (list, loses) = change.carried(into: document[name].arrayItems ?? [])
+                (fields[name], isOverruled) = (.array(list), isOverruled || loses)
+                guard list == change.after, let field = Flag.Field(rawValue: name) else { continue }
+                settled.insert(field)
+            }
+            return .object(fields.map { Value.Field(name: $0, value: $1) }.sortedByName())
+        }
+        switch command {
+        case .putSegment(let place, let old):
+            let segment = try SegmentDefinition(document: carrying(old.document) { _ in true })
+            return (.putSegment(place, segment), isOverruled)
+        case .updateFlag(let place, let key, let old):
+            let names = old.fields.inOrder.map(\.rawValue)
+            guard names.contains(where: { self.lists[$0] != nil }) else { return (command, false) }
+            var patch = try FlagPatch(document: carrying(old.document, names.contains))
+            if isOverruled { patch.remove(settled) }
+            return (patch.isEmpty ? nil : .updateFlag(place, key, patch), isOverruled)
+        default: return (command, false)
+        }
+    }
 
     /// The part of a scheduled command that the edit does not contradict.
     func remainder(of command: Command) -> Command? {
@@ -21,18 +60,26 @@ struct SourceEdit: Sendable {
 
     /// Scheduled commands that state the whole object, with the edited fields; `nil` for other commands.
     ///
-    /// - Parameter isSettled: whether the object matches the file without them.
-    func redefining(_ commands: [Command], isSettled: Bool) throws(FlagsError) -> [Command]? {
+    /// - Parameters:
+    ///   - isSettled: whether the object matches the file without them.
+    ///   - isOverruled: whether they have lost an element already.
+    func redefining(
+        _ commands: [Command],
+        isSettled: Bool,
+        isOverruled: Bool
+    ) throws(FlagsError) -> [Command]? {
         func edited<Object: Documented>(
             _ object: Object,
             mayEnd: Bool = true,
             _ write: (Object) throws(FlagsError) -> [Command]
         ) throws(FlagsError) -> [Command] {
             var stated = ObjectFields(object.document)
-            let names = stated.differing(from: self.file).filter { self.overrules($0, in: stated) }
-            guard !names.isEmpty else { return commands }
+            let names = stated.differing(from: self.result).filter {
+                self.overrules($0, in: stated)
+            }
+            guard !names.isEmpty || isOverruled else { return commands }
             for name in names { stated.values[name] = self.value(name) }
-            if isSettled, mayEnd, stated.differing(from: self.file).isEmpty { return [] }
+            if isSettled, mayEnd, stated.differing(from: self.result).isEmpty { return [] }
             return try write(try Object(document: stated.document()))
         }
         guard !self.file.values.isEmpty else { return nil }
@@ -58,7 +105,8 @@ struct SourceEdit: Sendable {
     }
 
     private func overrules(_ name: String, in stated: ObjectFields) -> Bool {
-        stated[name] != self.value(name) && !self.base.matches(name, in: self.file)
+        self.lists[name] == nil && stated[name] != self.value(name)
+            && !self.base.matches(name, in: self.file)
     }
 
     private func value(_ name: String) -> String? {

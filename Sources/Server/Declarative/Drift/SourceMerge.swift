@@ -1,3 +1,4 @@
+internal import Advice
 internal import BanderaClientProtocol
 package import FlagStore
 package import Flags
@@ -15,13 +16,18 @@ package struct SourceMerge: Sendable {
     package private(set) var warnings: [Phrase] = []
     /// The objects that the source has sent before.
     package private(set) var known: Set<ChangedObject> = []
+    /// The documents of the objects in which the lists of both sides were merged.
+    package private(set) var merged: [ChangedObject: Value] = [:]
     private let request: ApplyRequest
-    /// The records of all sources, by name.
-    private let stored: [String: SourceRecord]
+    private let current: CurrentState
+    /// The resources of all sources' records, by the name of the record.
+    private let resources: [String: [Resource]]
+    /// Those records.
+    private var stored: [String: SourceRecord]
     /// The new records, each with the keys of the fields that are written.
-    private var sent: [String: (record: SourceRecord, written: [String])] = [:]
+    private var sent: [String: (record: SourceRecord, written: Set<String>)] = [:]
     /// The records of objects that are gone from both the files and the cluster.
-    private var obsolete: [String] = []
+    private var obsolete: Set<String> = []
     /// The objects that differ from the last files.
     private var edited: [ChangedObject: SourceEdit] = [:]
     /// The objects that the files write.
@@ -39,7 +45,10 @@ package struct SourceMerge: Sendable {
         isOwed: IsOwed
     ) {
         self.request = plan.request
-        self.stored = records.reduce(into: [:]) { $0[$1.name] = SourceRecord($1) }
+        self.current = plan.current
+        self.resources = Dictionary(grouping: records) { SourceRecord.owner(of: $0.name) }
+        self.stored = self.resources.compactMapValues(SourceRecord.init)
+        for item in plan.desired.segments { self.joinRecords(of: item) }
         let changes = Dictionary(plan.steps.map(\.change).map { ($0.object, $0) }) { $1 }
         let objects =
             plan.desired.objects
@@ -60,48 +69,64 @@ package struct SourceMerge: Sendable {
         let folders =
             plan.desired.flagPlaces.map { SourceRecord.folder(.flag, in: $0.environment) }
             + plan.desired.segmentPlaces.map { SourceRecord.folder(.segment, in: $0.environment) }
-        self.obsolete = self.stored.keys.filter { name in
-            !present.contains(name) && self.own(name) != nil
-                && folders.contains { name.hasPrefix($0) }
-        }
+        self.obsolete.formUnion(
+            self.stored.keys.filter { name in
+                !present.contains(name) && self.own(name) != nil
+                    && folders.contains { name.hasPrefix($0) }
+            }
+        )
     }
 
     /// The number of the organization's records afterwards.
     package var recordCount: Int {
-        Set(self.stored.keys).union(self.sent.keys).count - self.obsolete.count
+        Set(self.stored.keys).union(self.sent.keys).subtracting(self.obsolete).reduce(0) {
+            $0 + (self.resources[$1]?.count ?? 1)
+        }
     }
 
     /// Takes the values that the files have changed out of the source's schedules.
     ///
-    /// - Parameter schedules: those that do not run before the files, in order.
+    /// - Parameters:
+    ///   - schedules: those that do not run before the files, in order.
+    ///   - mergesWaitingChanges: whether the cluster's format level does that.
     package mutating func amend(
         _ schedules: [StoredChangeSet],
+        mergesWaitingChanges: Bool,
         hasSameTime: (ChangeSet) -> Bool
     ) throws(FlagsError) -> [ScheduleAmendment] {
-        let obsolete = Set(self.obsolete)
-        var unsettled = Set(self.causes.keys)
+        var unsettled = Set(
+            self.causes.filter { object, causes in
+                causes.keys.contains { self.edited[object]?.lists[$0] == nil }
+            }.keys
+        )
         var amendments: [ScheduleAmendment] = []
         for stored in schedules {
             // No step prunes an object that a schedule has yet to create.
-            for part in stored.parts where !obsolete.isEmpty {
+            for part in self.obsolete.isEmpty ? [] : self.current.joining(Array(stored.parts)) {
                 let id = SourceRecord.name(of: part.object)
-                guard obsolete.contains(id), let base = self.own(id) else { continue }
+                guard self.obsolete.contains(id), let base = self.own(id) else { continue }
                 self.edited[part.object] = SourceEdit(base: base, file: ObjectFields(.null))
             }
             let amendment = try ScheduleAmendment(
                 of: stored,
+                in: self.current,
                 after: self.edited,
                 settled: { !unsettled.contains($0) },
-                resent: hasSameTime(stored.set) ? self.written : []
+                resent: hasSameTime(stored.set) ? self.written : [],
+                isMerged: mergesWaitingChanges && self.request.terms.at.isEmpty
             )
-            let commands = amendment?.rest ?? stored.parts.map(\.command)
-            unsettled.formUnion(commands.map { ChangePart($0).object })
+            let rest = amendment?.rest.map { ChangePart($0) } ?? Array(stored.parts)
+            unsettled.formUnion(self.current.joining(rest).map(\.object))
             guard let amendment else { continue }
             amendments.append(amendment)
             for object in amendment.redefined {
                 let id = SourceRecord.name(of: object)
                 guard self.sent[id] == nil, let edit = self.edited[object] else { continue }
-                var record = SourceRecord(source: self.request.sourceName, edit.file)
+                var record = SourceRecord(
+                    source: self.request.sourceName,
+                    edit.file,
+                    after: edit.base
+                )
                 (record.sets, record.earlier) = (edit.base.sets, edit.base.earlier)
                 self.sent[id] = (record, [])
             }
@@ -115,26 +140,44 @@ package struct SourceMerge: Sendable {
     ///   - waiting: their change set, unless it was applied at once.
     ///   - successors: the replacements of amended schedules.
     package func edits(waiting: Revision?, successors: [Revision: Revision]) -> [ResourceEdit] {
-        let edit = { (name: String, record: SourceRecord?) in
-            ResourceEdit(
-                resource: Resource(
-                    kind: Resource.sourceKind,
-                    name: name,
-                    unrecorded: record?.document ?? .null
-                ),
-                isRemoval: record == nil,
-                isUnconditional: true
-            )
-        }
-        return self.obsolete.sorted().map { edit($0, nil) }
-            + Set(self.sent.keys).union(successors.isEmpty ? [] : Array(self.stored.keys))
-            .subtracting(self.obsolete).sorted().compactMap { name -> ResourceEdit? in
-                guard var record = self.sent[name]?.record ?? self.own(name) else { return nil }
+        let changed = Set(self.sent.keys).union(successors.isEmpty ? [] : Array(self.stored.keys))
+        return self.obsolete.sorted().flatMap { self.edits(of: $0, to: [:]) }
+            + changed.subtracting(self.obsolete).sorted().flatMap { name -> [ResourceEdit] in
+                guard var record = self.sent[name]?.record ?? self.own(name) else { return [] }
                 record.sets = record.sets.mapValues { successors[$0] ?? $0 }
                 for key in self.sent[name]?.written ?? [] { record.sets[key] = waiting }
-                record.earlier = record.earlier.filter { record.sets[$0.key] != nil }
-                return record == self.stored[name] ? nil : edit(name, record)
+                record.trim()
+                return self.edits(of: name, to: record.documents(named: name))
             }
+    }
+
+    /// The edits that give a record the resources with some documents.
+    private func edits(of record: String, to documents: [String: Value]) -> [ResourceEdit] {
+        let present = Dictionary((self.resources[record] ?? []).map { ($0.name, $0.unrecorded) }) {
+            $1
+        }
+        return Set(present.keys).union(documents.keys).filter { present[$0] != documents[$0] }
+            .sorted(by: >).map { name in
+                ResourceEdit(
+                    resource: Resource(
+                        kind: Resource.sourceKind,
+                        name: name,
+                        unrecorded: documents[name] ?? .null
+                    ),
+                    isRemoval: documents[name] == nil,
+                    isUnconditional: true
+                )
+            }
+    }
+
+    private mutating func joinRecords(of item: DesiredState.PlacedSegment) {
+        let place = item.environment
+        let name = { SourceRecord.name(of: ChangedObject(.segment, $0, in: place.environment)) }
+        guard !self.current.isDivided(item.definition, in: place),
+            let whole = SourceRecord(joiningPartsOf: item.definition, { self.own(name($0)) })
+        else { return }
+        self.stored[name(item.definition.key)] = whole
+        self.obsolete.formUnion(item.definition.partKeys.map(name))
     }
 
     private func own(_ name: String) -> SourceRecord? {
@@ -151,80 +194,34 @@ package struct SourceMerge: Sendable {
     ) {
         let id = SourceRecord.name(of: object)
         let base = self.own(id)
-        var record = SourceRecord(source: self.request.sourceName, file)
-        // If its pruning is rejected and the object returns to the files, its fields have not changed.
-        if file.values.isEmpty, let base {
-            record.hashes = base.hashes.filter { $0.key != ObjectFields.existence }
-        }
+        let place = change.flatMap { try? EnvironmentID(parsing: $0.environment) }
+        let flags = object.kind == .flag ? place.flatMap { self.current.flags[$0] } : nil
+        let merge = ObjectMerge(
+            object,
+            in: file,
+            after: base,
+            change: change,
+            of: flags?[FlagKey(object.subject)],
+            for: self.request,
+            protected: protected,
+            hasRun: hasRun,
+            isOwed: isOwed
+        )
         if base != nil { self.known.insert(object) }
-        if let base, base.hashes != record.hashes {
-            self.edited[object] = SourceEdit(base: base, file: file)
-        }
-        let live = ObjectFields(change?.before ?? .null)
-        var written: [String] = []
-        var contested: [String] = []
-        for name in live.written(by: ObjectFields(change?.after ?? .null)).sorted() {
-            let key = SourceRecord.key(name)
-            let isWhole = name == ObjectFields.existence
-            let field = ObjectFields.field(of: name)
-            var cause = protected[name]
-            let present = SourceRecord.hash(of: name, in: live)
-            // The last value of the source that took effect.
-            var settled = base.map { $0.hashes[key] } ?? present
-            if let base, let set = base.sets[key], !hasRun(set, base.hashes[key] == present) {
-                settled = base.earlier[key]
-            }
-            record.earlier[key] = settled
-            if let base {
-                if isWhole ? base.hashes == record.hashes : base.matches(name, in: file) {
-                    if let set = base.sets[key], isOwed(set, object, field) {
-                        if cause?.isLater(than: set) != true { cause = nil }
-                    } else if cause == nil || cause == .archived || cause?.isStop == true {
-                        cause = .unchanged
-                    }
-                    record.sets[key] = base.sets[key]
-                } else if !isWhole, record.hashes[key] == settled {
-                    // A revert only withdraws an edit that never took effect.
-                    cause = cause ?? .unchanged
-                } else if !isWhole {
-                    // A new value is a decision after a rollback; one that is scheduled only anticipates the schedule.
-                    if cause?.isSchedule != true { cause = nil }
-                    // Without the file's rules, its share would go to another group; it stays owed.
-                    if cause == nil, field == .rollout, !self.request.overwrites, let change,
-                        base.matches(Flag.Field.rules.rawValue, in: file),
-                        change.before["rules"] != change.after["rules"],
-                        change.before.hasOtherRolloutGroup(than: change.after)
-                    {
-                        (cause, record.hashes[key]) = (.unchanged, base.hashes[key])
-                        self.warnings.append(.rolloutHasOtherGroup(object.phrase(naming: [name])))
-                    }
-                    if cause == nil, present != settled { contested.append(name) }
-                }
-            } else if file[name] == nil, isWhole || field == .overrides {
-                // A source removes only the objects and overrides that it has sent.
-                cause = cause ?? .unchanged
-            }
-            guard let cause, !self.request.overwrites else {
-                written.append(key)
-                continue
-            }
-            self.causes[object, default: [:]][name] = cause
-            // The edits of an object that is left out remain to be written.
-            if isWhole { return }
-        }
-        if !contested.isEmpty {
-            self.warnings.append(.changedOnBothSides(object.phrase(naming: contested)))
-        }
+        if !merge.causes.isEmpty { self.causes[object] = merge.causes }
+        (self.edited[object], self.merged[object]) = (merge.edit, merge.merged)
+        self.warnings += merge.warnings
+        guard !merge.isLeftOut else { return }
         if base == nil, let other = self.stored[id] {
             self.warnings.append(.takenFromSource(other.source, object.phrase(naming: [])))
         }
-        if !written.isEmpty { self.written.insert(object) }
-        self.sent[id] = (record, written)
+        if !merge.written.isEmpty { self.written.insert(object) }
+        self.sent[id] = (merge.record, merge.written)
     }
 
     /// An edit that a schedule already makes is not written, and takes effect only with that schedule.
     private mutating func noteValues(setBy stored: StoredChangeSet, _ hasRun: HasRun) {
-        for command in stored.parts.flatMap(\.command.singleChanges) {
+        for command in self.current.joining(Array(stored.parts)).flatMap(\.command.singleChanges) {
             let object = ChangePart(command).object
             let id = SourceRecord.name(of: object)
             guard let edit = self.edited[object], let (names, document) = command.statedFields,

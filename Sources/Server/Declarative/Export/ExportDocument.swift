@@ -15,6 +15,7 @@ package enum ExportDocument {
             guard !request.all else { throw .invalid("all and flags cannot be used together") }
             try state.keep(request.flags.map { FlagKey($0) }, in: place)
         }
+        state.joinSegments()
         let source = ExportOrigin.fingerprint(request.all ? place.organization : place.description)
         let origin = cluster.map {
             ExportOrigin(cluster: $0, revision: state.revision ?? .zero, source: source)

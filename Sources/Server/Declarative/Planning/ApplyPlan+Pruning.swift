@@ -19,8 +19,7 @@ extension ApplyPlan {
                 steps += try self.flagPruning(flags.filter { !$0.isArchived }, kept, in: place)
             }
             guard desired.segmentPlaces.contains(place) else { continue }
-            let segments = (current.segments[place] ?? [:]).values
-            steps += try self.segmentPruning(Array(segments), flags, kept, in: place)
+            steps += try self.segmentPruning(current, flags, kept, in: place)
         }
         return steps
     }
@@ -64,11 +63,12 @@ extension ApplyPlan {
     }
 
     private static func segmentPruning(
-        _ known: [Segment],
+        _ current: CurrentState,
         _ flags: some Collection<Flag>,
         _ kept: Set<String>,
         in place: EnvironmentID
     ) throws(FileFailure) -> [ApplyStep] {
+        let known = Array((current.segments[place] ?? [:]).values)
         let segments = known.filter { !kept.contains("segment \(place)/\($0.key)") }
             .sorted { $0.key < $1.key }
         guard !segments.isEmpty else { return [] }
@@ -84,23 +84,14 @@ extension ApplyPlan {
                     .map { ($0, "flag \(place)/\(user.key)") }
             }
         let users = Dictionary(grouping: uses, by: \.0)
-        return ordered.reversed().map { segment in
-            var step = ApplyStep(
-                .remove,
-                Difference(
-                    kind: "segment",
-                    subject: segment.key,
-                    before: segment.definition.document,
-                    after: .null
-                ),
-                of: place.organization,
-                in: place,
-                basis: segment.revision,
-                [.removeSegment(place, key: segment.key)],
-                needs: Set((users[segment.key] ?? []).map(\.1)).sorted()
+        var steps: [ApplyStep] = []
+        for segment in ordered.reversed() {
+            steps += try self.segment(
+                .removeSegment(place, key: segment.key),
+                after: Set((users[segment.key] ?? []).map(\.1)).sorted(),
+                in: current
             )
-            step.referred = self.needs(of: segment.definition, in: place)
-            return step
         }
+        return steps
     }
 }

@@ -19,8 +19,7 @@ package enum ApplyPlan {
             item.definition.rules.joined().segments.map { "\(item.environment)/\($0)" }
         }
         for item in segments {
-            let known = current.segments[item.environment]?[item.definition.key]
-            steps += self.segment(item, known)
+            steps += try self.segment(.putSegment(item.environment, item.definition), in: current)
         }
         let flags = try self.ordered(
             desired.flags.map { ("\($0.environment)/\($0.definition.key)", $0) },
@@ -167,37 +166,6 @@ package enum ApplyPlan {
             [command],
             needs: needs
         )
-    }
-
-    private static func segment(
-        _ item: DesiredState.PlacedSegment,
-        _ known: Segment?
-    ) -> [ApplyStep] {
-        let difference = Difference(
-            kind: "segment",
-            subject: item.definition.key,
-            before: known?.definition.document ?? .null,
-            after: item.definition.document
-        )
-        guard !difference.isEmpty else { return [] }
-        var step = ApplyStep(
-            known == nil ? .create : .update,
-            difference,
-            of: item.environment.organization,
-            in: item.environment,
-            basis: known?.revision ?? .zero,
-            [.putSegment(item.environment, item.definition)],
-            needs: self.needs(of: item.definition, in: item.environment)
-        )
-        step.referred = known.map { self.needs(of: $0.definition, in: item.environment) } ?? []
-        return [step]
-    }
-
-    static func needs(
-        of segment: SegmentDefinition,
-        in place: EnvironmentID
-    ) -> [String] {
-        segment.rules.joined().segments.map { "segment \(place)/\($0)" } + self.needs(in: place)
     }
 
     /// Sorts the items so that each one follows its dependencies.

@@ -19,7 +19,7 @@ package struct ApplyStep: Sendable {
     package let environment: EnvironmentID?
     /// The revision of the object when it was compared; zero if it does not exist.
     package let basis: Revision
-    package let commands: [Command]
+    package private(set) var commands: [Command]
     /// The commands that the cluster can check without making the earlier ones.
     package let checkedAlone: [Command]
     /// The full names of the objects that must exist before.
@@ -30,8 +30,12 @@ package struct ApplyStep: Sendable {
     package var claims: [String] = []
     /// The flag after a step that creates or updates one.
     package var definition: FlagDefinition?
+    /// The same for a segment.
+    package var segment: SegmentDefinition?
     /// Whether a new flag's `clientSide` holds, and not the default of its environment.
     package var choosesClientSide = true
+    /// The steps that store a segment in parts.
+    private var parts: [ApplyStep] = []
 
     package init(
         _ action: Action,
@@ -53,6 +57,13 @@ package struct ApplyStep: Sendable {
         self.needs = needs
     }
 
+    /// The step as the cluster makes it: itself, or one for each stored object of a segment with parts.
+    package var stored: [ApplyStep] { self.parts.isEmpty ? [self] : self.parts }
+
+    mutating func divide(into parts: [ApplyStep]) {
+        (self.parts, self.commands) = (parts, parts.flatMap(\.commands))
+    }
+
     /// The full name, such as `flag acme/production/new_search`.
     package var fullName: String {
         let (kind, subject) = (self.difference.kind, self.difference.subject)
@@ -67,7 +78,7 @@ package struct ApplyStep: Sendable {
     /// Whether it takes a flag out of the archive.
     var isRestoration: Bool { self.difference.before[Flag.Field.archived.rawValue] == true }
 
-    /// The step in an answer.
+    /// The step as a change of one object.
     package var change: ObjectChange {
         ObjectChange(
             action: self.action.rawValue,
@@ -81,12 +92,14 @@ package struct ApplyStep: Sendable {
 
     /// The step in a change set.
     package var writes: [WriteRequest] {
-        self.commands.map {
-            WriteRequest(
-                command: $0,
-                basedOn: self.basis,
-                choosesClientSide: self.choosesClientSide
-            )
+        self.stored.flatMap { step in
+            step.commands.map {
+                WriteRequest(
+                    command: $0,
+                    basedOn: step.basis,
+                    choosesClientSide: step.choosesClientSide
+                )
+            }
         }
     }
 }

@@ -98,10 +98,10 @@ package enum ApplyWarnings {
             )
             var segments = (current.segments[place] ?? [:]).mapValues(\.definition)
             for step in steps {
-                switch step.commands.first {
-                case .putSegment(_, let segment): segments[segment.key] = segment
-                case .removeSegment(_, let key): segments[key] = nil
-                default: flags[FlagKey(step.difference.subject)] = step.definition
+                if step.difference.kind == "segment" {
+                    segments[step.difference.subject] = step.segment
+                } else {
+                    flags[FlagKey(step.difference.subject)] = step.definition
                 }
             }
             check.compare(flags: flags.values, segments: segments.values)

@@ -1,3 +1,4 @@
+internal import Advice
 package import Flags
 
 /// The current state of the organizations and environments in a file.
@@ -18,6 +19,11 @@ package struct CurrentState: Sendable {
 
     /// The revision that the objects are at least as new as; `nil` before anything is read.
     package private(set) var revision: Revision?
+
+    /// The segments as the cluster stores them, after `joinSegments`.
+    private var storedSegments: [EnvironmentID: [String: Segment]] = [:]
+    /// The segments that stay in parts, because files name those, as exports of release 0.4 do.
+    private(set) var dividedSegments: Set<ChangedObject> = []
 
     /// Nothing.
     package init() {}
@@ -50,4 +56,52 @@ package struct CurrentState: Sendable {
         (self.flags[place], self.segments[place]) = (flags, segments)
     }
 
+    /// Makes each segment one with its parts, unless some files name these.
+    mutating func joinSegments(for files: DesiredState = DesiredState()) {
+        for item in files.segments where item.definition.mentionsParts {
+            let (key, place) = (item.definition.wholeKey, item.environment.environment)
+            self.dividedSegments.insert(ChangedObject(.segment, key, in: place))
+        }
+        self.storedSegments = self.segments
+        for (place, stored) in self.storedSegments {
+            let all = Dictionary(grouping: stored.values) {
+                self.isDivided($0.definition, in: place)
+            }
+            self.segments[place] = Dictionary(
+                uniqueKeysWithValues: (all[true, default: []] + all[false, default: []].joined).map
+                { ($0.key, $0) }
+            )
+        }
+    }
+
+    /// Whether it belongs to one of the `dividedSegments`.
+    func isDivided(_ segment: SegmentDefinition, in place: EnvironmentID) -> Bool {
+        !self.dividedSegments.isEmpty
+            && self.dividedSegments.contains(
+                ChangedObject(.segment, segment.wholeKey, in: place.environment)
+            )
+    }
+
+    /// A segment or a part as the cluster stores it.
+    func storedSegment(_ place: EnvironmentID, _ key: String) -> Segment? {
+        (self.storedSegments[place] ?? self.segments[place])?[key]
+    }
+
+    /// The parts of a change set, with one for each segment.
+    package func joining(_ parts: [ChangePart]) -> [ChangePart] {
+        parts.joined(except: self.dividedSegments, self.storedSegment)
+    }
+
+    /// The changes that store a command.
+    func dividing(_ command: Command) throws(FlagsError) -> [ChangePart] {
+        let part = ChangePart(command)
+        guard part.object.kind == .segment, let place = part.place else { return [part] }
+        let lookup = { self.storedSegment(place, $0) }
+        let present = lookup(part.object.subject)
+        let alone = [ChangePart(command, basedOn: present?.revision ?? .zero)]
+        guard !self.dividedSegments.contains(part.object) else { return alone }
+        let parts = present?.partRemovals(in: place, lookup) ?? []
+        guard case .putSegment(_, let wanted) = command else { return alone + parts }
+        return wanted.needsNoParts && parts.isEmpty ? alone : try wanted.changes(in: place, lookup)
+    }
 }

@@ -52,10 +52,12 @@ extension Value {
         self.groups.map { self.listing($0, wording) } ?? self
     }
 
-    /// Whether the rollouts of two whole documents of a flag are shares of different groups that rules store.
-    func hasOtherRolloutGroup(than other: Value) -> Bool {
+    /// Whether the rollouts of two whole documents of a flag are shares of different groups.
+    ///
+    /// - Parameter isStoredInRules: whether only groups that rules store count.
+    func hasOtherRolloutGroup(than other: Value, isStoredInRules: Bool) -> Bool {
         guard let own = self.groups, let theirs = other.groups else { return false }
-        return (own.flag.hasGroupRules || theirs.flag.hasGroupRules)
+        return (!isStoredInRules || own.flag.hasGroupRules || theirs.flag.hasGroupRules)
             && !own.groups[0].condition.isSame(as: theirs.groups[0].condition)
     }
 

@@ -23,6 +23,8 @@ package struct FilePlan: Sendable {
         from current: CurrentState,
         for request: ApplyRequest
     ) throws(FileFailure) {
+        var current = current
+        current.joinSegments(for: files.merged)
         let merge =
             request.isImport ? try ImportMerge(files.merged, into: current, for: request) : nil
         self.request = request
@@ -33,25 +35,49 @@ package struct FilePlan: Sendable {
         self.warnings = files.warnings + (merge?.warnings ?? [])
     }
 
-    /// The differences in an organization, each with the revision of its export from `cluster`, if it has one.
+    /// The differences of an organization's stored objects, each with the revision of its export from `cluster`, if it has one.
     package func differences(of organization: String, in cluster: String?) -> [ObjectChange] {
         let exports = self.files.parts.filter { $0.state.exported?.isFrom(cluster) == true }
-        return self.steps.filter { $0.organization == organization }.map { step in
-            var change = step.change
-            if let origin = exports.first(where: { $0.causes(step) })?.state.exported,
-                step.environment.map(origin.covers) != false
-            {
-                change.revision = origin.revision
+        return self.steps.filter { $0.organization == organization }.flatMap { step in
+            let origin = exports.first { $0.causes(step) }?.state.exported
+            return step.stored.map { stored in
+                var change = stored.change
+                if let origin, step.environment.map(origin.covers) != false {
+                    change.revision = origin.revision
+                }
+                return change
             }
-            return change
         }
+    }
+
+    /// The causes of those differences, with each segment in place of its parts.
+    ///
+    /// As a short list, a long one stays only if there is a cause for its whole difference.
+    package func joining(_ causes: DriftCauses, of organization: String) -> DriftCauses {
+        var causes = causes
+        for step in self.steps where step.organization == organization && !causes.isEmpty {
+            let object = step.change.object
+            let parts = step.stored.map(\.change.object).filter { $0 != object }
+                .map { causes.removeValue(forKey: $0)?.values.first }
+            guard let first = parts.first else { continue }
+            var own = causes[object] ?? [:]
+            own[ObjectFields.included] = parts.contains(nil) ? nil : first
+            let written = ObjectFields(step.difference.before)
+                .written(by: ObjectFields(step.difference.after))
+            own = own.filter { written.contains($0.key) }
+            causes[object] = own.isEmpty ? nil : own
+        }
+        return causes
     }
 
     /// The complete plan, which leaves the drift of each organization as it is.
     ///
-    /// - Parameter amend: gives the flag of a step the drift within its lists, and returns that.
+    /// - Parameters:
+    ///   - merged: the documents of the flags and segments that have their drift already.
+    ///   - amend: gives the flag of a step the drift within its lists, and returns that.
     package func keeping(
         _ drift: [String: [FileDrift]],
+        merged: [ChangedObject: Value] = [:],
         amend: (ApplyStep, inout FlagDefinition) -> [FileDrift] = { _, _ in [] }
     ) throws(FileFailure) -> FilePlan {
         let byObject = drift.mapValues { Dictionary(grouping: $0, by: \.object) }
@@ -62,9 +88,11 @@ package struct FilePlan: Sendable {
         )
         var plan = self
         plan.drift = drift.sorted { $0.key < $1.key }.flatMap(\.value)
-        if !plan.drift.isEmpty {
-            plan.steps = try self.steps { byObject[$0]?[$1].map { Set($0.flatMap(\.fields)) } }
-                .filter { !entries($0).contains(where: \.fields.isEmpty) }
+        if !plan.drift.isEmpty || !merged.isEmpty {
+            plan.steps = try self.steps(taking: merged) {
+                byObject[$0]?[$1].map { Set($0.flatMap(\.fields)) }
+            }
+            .filter { !entries($0).contains(where: \.fields.isEmpty) }
         }
         try plan.amendFlags(amend)
         if self.request.isImport {
@@ -105,11 +133,13 @@ package struct FilePlan: Sendable {
     }
 
     private func steps(
+        taking merged: [ChangedObject: Value],
         keeping kept: (String, ChangedObject) -> Set<String>?
     ) throws(FileFailure) -> [ApplyStep] {
         do {
             var desired = self.desired
             try desired.keep(from: self.current, kept)
+            try desired.take(merged)
             return try ApplyPlan.steps(
                 from: self.current,
                 to: desired,
@@ -142,7 +172,7 @@ package struct FilePlan: Sendable {
 
     /// The objects that the steps change.
     package var changedObjects: Set<ChangedObject> {
-        Set(self.steps.flatMap(\.commands).map { ChangePart($0).object })
+        Set(self.steps.map(\.change.object))
     }
 
     /// The flags and segments in the files that match the cluster.

@@ -14,7 +14,7 @@ package struct HistorySearch: Sendable {
     private let caller: String
     private let wording: Wording
     /// The steps by organization, environment, kind and subject.
-    private var indices: [[String]: Int] = [:]
+    private var indices: [[String]: (step: Int, difference: Difference)] = [:]
     /// The open requests, the next one last.
     private var requests: [AuditRequest] = []
     private var found: [Int: [AuditRow]] = [:]
@@ -26,8 +26,10 @@ package struct HistorySearch: Sendable {
         wording: @escaping Wording
     ) {
         (self.steps, self.caller, self.wording) = (steps, caller, wording)
-        for (index, step) in steps.enumerated() where step.mayHaveChanged(since: revision) {
-            self.indices[step.recordedNames] = index
+        for (index, step) in steps.enumerated() {
+            for stored in step.stored where stored.mayHaveChanged(since: revision) {
+                self.indices[stored.recordedNames] = (index, stored.difference)
+            }
         }
         var scopes = Set(self.indices.keys)
         if scopes.count > FileLimits.historiesReadMax {
@@ -56,10 +58,10 @@ package struct HistorySearch: Sendable {
         var isFound = false
         for row in rows where !Principal(row.actor).actor.isSame(as: self.caller) {
             // Objects of a whole organization are asked for without an environment.
-            let index = [row.environment, ""].compactMap {
+            let found = [row.environment, ""].compactMap {
                 self.indices[[request.organization, $0, row.kind, row.subject]]
             }.first
-            guard let index, self.steps[index].difference.touches(row) else { continue }
+            guard let (index, difference) = found, difference.touches(row) else { continue }
             self.found[index, default: []].append(row)
             isFound = true
         }

@@ -163,6 +163,8 @@ extension SegmentDefinition: Importable {
     package func document(of part: ImportedPart) -> Value {
         var only = SegmentDefinition(key: self.key)
         only.take(part, from: self)
+        // Parts do not keep the order.
+        if !only.needsNoParts { only.included.sort { $0.utf8.lexicographicallyPrecedes($1.utf8) } }
         return only.document
     }
 }

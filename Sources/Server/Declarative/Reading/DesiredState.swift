@@ -223,20 +223,17 @@ private struct Reader {
         _ node: FileNode
     ) throws(FileFailure) {
         let (environment, rest) = try reader.placed(node)
-        var stored: [SegmentDefinition] = []
         var patterns = reader.patterns
         defer { reader.patterns = patterns }
-        _ = try reader.item(rest.expandingSegmentRules, as: SegmentDefinition.self) {
+        let definition = try reader.item(rest.expandingSegmentRules, as: SegmentDefinition.self) {
             (definition) throws(FlagsError) in
-            stored = try definition.divided()
+            _ = try definition.divided()
             try patterns.check(definition)
         }
-        for definition in stored {
-            try reader.checkIsFirst(node, "segment \(environment)/\(definition.key)")
-            reader.state.segments.append(
-                DesiredState.PlacedSegment(environment: environment, definition: definition)
-            )
-        }
+        try reader.checkIsFirst(node, "segment \(environment)/\(definition.key)")
+        reader.state.segments.append(
+            DesiredState.PlacedSegment(environment: environment, definition: definition)
+        )
     }
 
     private static func readFlag(_ reader: inout Reader, _ node: FileNode) throws(FileFailure) {

@@ -9,6 +9,12 @@ extension Phrase {
         es:
             "drift en {0}: no se aplica, porque los archivos no lo cambiaron; para aplicarlo, usa overwrite"
     )
+    static let driftInList = Phrase(
+        en:
+            "drift in {0}: what others have added or removed stays; to have only the list of the files, use overwrite",
+        es:
+            "drift en {0}: se conserva lo que otros agregaron o quitaron; para tener solo la lista de los archivos, usa overwrite"
+    )
     static let driftOfRollback = Phrase(
         en:
             "drift in {0}: not applied, because it would reverse the rollback or undo of revision {1}; correct the file, or use overwrite",
@@ -50,6 +56,12 @@ extension Phrase {
             "both the files and the cluster have changed {0}: the value in the files replaces the other",
         es:
             "tanto los archivos como el clúster cambiaron {0}: el valor de los archivos reemplaza al otro"
+    )
+    static let elementChangedOnBothSides = Phrase(
+        en:
+            "both the files and the cluster have changed one element in {0}: the files decide it, unless it is an exception",
+        es:
+            "tanto los archivos como el clúster cambiaron un elemento en {0}: lo deciden los archivos, salvo que sea una excepción"
     )
     static let takenFromSource = Phrase(
         en: "the source {0} last applied {1}; keep each object in one source",

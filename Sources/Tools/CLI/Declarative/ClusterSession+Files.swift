@@ -94,6 +94,10 @@ extension ClusterSession {
                 drift[owner, default: []] += answer.drift
             }
         }
+        for (owner, stored) in drift {
+            let causes = plan.joining(FileDrift.causes(of: stored), of: owner)
+            drift[owner] = FileDrift.list(causes, of: owner)
+        }
         return drift
     }
 

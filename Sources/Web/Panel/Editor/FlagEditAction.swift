@@ -36,7 +36,7 @@ struct FlagEditAction: PanelAction {
         var change = try self.change(
             of: flag,
             to: flag.carryingGroups(
-                into: form.merge(draft, with: flag.definition, by: flag.updatedBy)
+                into: form.merging?.merge(draft, with: flag) ?? draft
             ),
             title: self.say("Save \(flag.key)", "Guardar \(flag.key)")
         )

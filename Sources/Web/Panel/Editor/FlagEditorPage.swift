@@ -39,7 +39,7 @@ struct FlagEditorPage: PanelPage {
             ))</p></div></div>
             \(self.rights)\(FlagNotices(context: self.context, flag: flag).html)
             <div class="flagcols"><form method="post" action="\(self.link(to: FlagEditAction.self))" data-edit data-preview="effect">
-            \(HTML.hidden(hidden))\(PanelForm.base(flag.definition))
+            \(HTML.hidden(hidden))\(PanelForm.base(flag.definition, editsLists: true))
             <ol class="ladder editing">\(rows)
             \(self.extra(.split, self.say("Variations", "Variaciones"), self.flagWords.some(values), variations, isOpen: flag.kind != .bool))
             \(self.extra(.info, self.say("Name, owner, tags", "Nombre y etiquetas"), flag.name, self.guarded(fields.about, by: .prepare)))

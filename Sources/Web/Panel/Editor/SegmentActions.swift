@@ -39,7 +39,7 @@ struct SegmentSaveAction: PanelAction {
             )
         }
         var merged =
-            try current.map { try form.merge(draft, with: $0.definition, by: $0.updatedBy) }
+            try current.flatMap { try form.merging?.merge(draft, with: $0) }
             ?? draft
         merged.included += hidden
         var change = PanelChange(

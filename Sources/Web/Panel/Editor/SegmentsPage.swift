@@ -151,6 +151,6 @@ struct SegmentsPage: PanelPage {
             <ul>\(each: keys.prefix(PanelLimits.rowsMax), { "<li>\(self.flagWords.anchor($0))</li>" })</ul></details>
             """
         return
-            "\(HTML.hidden([("key", segment.key)]))\(PanelForm.base(segment))\(if: !keys.isEmpty, notice)"
+            "\(HTML.hidden([("key", segment.key)]))\(PanelForm.base(segment, editsLists: true))\(if: !keys.isEmpty, notice)"
     }
 }

@@ -59,7 +59,7 @@ struct SingleWrites: Sendable {
 
     /// Lets the cluster check the steps that do not depend on others; returns the warnings that it printed.
     func check(in session: ClusterSession) async throws(CommandFailure) -> Set<String> {
-        let steps = self.steps.checkable
+        let steps = self.steps.flatMap(\.stored).checkable
         let outcome = await Concurrently.run(Array(steps.indices), limit: self.inFlight) { index in
             var warnings: [String] = []
             for command in steps[index].checkedAlone {
@@ -81,13 +81,16 @@ struct SingleWrites: Sendable {
 
     private func make(_ step: ApplyStep, in session: ClusterSession) async throws -> Revision {
         var basis = step.basis
-        for command in step.commands {
-            let terms = WriteTerms(
-                reason: self.reason,
-                basedOn: basis,
-                choosesClientSide: step.choosesClientSide
-            )
-            basis = try await step.mutation(command).write(in: session, on: terms).revision
+        for stored in step.stored {
+            basis = stored.basis
+            for command in stored.commands {
+                let terms = WriteTerms(
+                    reason: self.reason,
+                    basedOn: basis,
+                    choosesClientSide: step.choosesClientSide
+                )
+                basis = try await stored.mutation(command).write(in: session, on: terms).revision
+            }
         }
         return basis
     }

@@ -477,8 +477,8 @@ struct  Bandera__V1__FileDrift
   size_t n_fields;
   ProtobufCBinaryData *fields;
   /*
-   * `rollback` (or an undo), `turned_off`, `scheduled`, `unchanged` (in the named source), or `ignored` (changed there,
-   * but under `ignore`).
+   * `rollback` (or an undo), `turned_off`, `scheduled`, `unchanged` (in the named source), `merged` (only some
+   * elements changed there), or `ignored` (changed there, but under `ignore`).
    */
   ProtobufCBinaryData cause;
   /*

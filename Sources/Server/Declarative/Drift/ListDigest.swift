@@ -1,0 +1,83 @@
+internal import BanderaCrypto
+internal import BanderaReleases
+package import Flags
+
+/// The elements of a list as hashes, which stand for the base of a merge without naming any user.
+package struct ListDigest: Equatable, Sendable {
+    /// For each element the hash of its key, and then that of its content if it has more; separated by commas.
+    package let text: String
+
+    package init(text: String) { self.text = text }
+
+    package init(of list: [Value]) {
+        self.text = ListElement.all(in: list).map { $0.key + $0.content }.joined(separator: ",")
+    }
+
+    /// The key and the content of each element.
+    var entries: [(key: String, content: String)] {
+        self.text.utf8.split(separator: UInt8(ascii: ",")).map {
+            (
+                String(decoding: $0.prefix(Self.hashDigits), as: UTF8.self),
+                String(decoding: $0.dropFirst(Self.hashDigits), as: UTF8.self)
+            )
+        }
+    }
+
+    /// The list as far as two edits of it still have it.
+    ///
+    /// An element that they have changed differently has their value, so that my edit decides it; it is then contested.
+    ///
+    /// - Parameter flag: their flag, whose rules can store what has left the list.
+    package func base(
+        of mine: [Value],
+        _ theirs: [Value],
+        in flag: Flag?
+    ) -> (list: [Value], isContested: Bool) {
+        let byKey = { (all: [ListElement]) in
+            Dictionary(all.map { ($0.key, $0) }) { first, _ in first }
+        }
+        let theirElements = ListElement.all(in: theirs)
+        var (own, other) = (byKey(ListElement.all(in: mine)), byKey(theirElements))
+        let moved = byKey(ListElement.all(in: flag?.itemsInRules ?? []))
+        let hasRules = (mine + theirs).contains { $0["id"] != .null }
+        var base: [ListElement] = []
+        var isContested = false
+        for (key, content) in self.entries {
+            let (first, second) = (own.removeValue(forKey: key), other.removeValue(forKey: key))
+            if let kept = [first, second, moved[key]].lazy.compactMap(\.self).first(where: {
+                $0.content == content
+            }) {
+                base.append(kept)
+                continue
+            }
+            // Two versions of a rule without a name look like its removal by both.
+            if content == ListElement.nameless, mine != theirs { return (theirs, true) }
+            if first?.content != second?.content || hasRules && first == nil && mine != theirs {
+                isContested = true
+            }
+            if let second { base.append(second) }
+        }
+        for added in theirElements where other[added.key] != nil {
+            guard let rival = own[added.key], rival.content != added.content else { continue }
+            isContested = true
+            base.append(added)
+        }
+        return (ListElement.list(of: base), isContested)
+    }
+
+    private static let hashDigits = 12
+
+    /// A hash that is short, and still unlikely to repeat among the elements of the longest list.
+    static func hash(_ text: String) -> String {
+        String(SHA256.hex(Array(text.utf8)).prefix(Self.hashDigits))
+    }
+}
+
+extension Flag {
+    /// The targets, and the entries of an audience, that its rules can stand for.
+    fileprivate var itemsInRules: [Value] {
+        self.targeting.rules.flatMap { rule in
+            rule.movedList.map { [$0.document] } ?? rule.clauses.flatMap(\.values)
+        }
+    }
+}

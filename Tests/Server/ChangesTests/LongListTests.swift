@@ -1,0 +1,141 @@
+import ClusterTestKit
+import SizeTestKit
+import Testing
+import VirtualCluster
+
+/// A segment in parts gives the answers of a short one.
+struct LongListTests {
+    private static let sizes = [3, 17_000]
+    private let admin: User
+
+    init() throws { self.admin = try Acme.startWithStaging() }
+
+    private static func ids(_ count: Int) -> [String] { (0..<count).map { "u\($0)" } }
+
+    @discardableResult
+    private func apply(
+        _ ids: [String],
+        role: String = "QA",
+        _ options: String = "--source git"
+    ) throws -> JSON {
+        let segment: JSON = [
+            "key": "beta", "included": JSON(ids.map { "\($0)" }), "rules": ["role in \(role)"],
+        ]
+        return try self.apply(segments: [segment], options)
+    }
+
+    private func apply(segments: JSON, _ options: String) throws -> JSON {
+        let file: JSON = ["segments": segments]
+        return try self.admin.command("apply -f - \(options) -o json", input: file.description).json
+    }
+
+    private func included(_ options: String = "") throws -> Set<String> {
+        Set(try self.admin.run("segment get beta \(options)")["included"].array.map(\.string))
+    }
+
+    private func stored(in environment: String = Acme.production) throws -> [JSON] {
+        try self.admin.get("\(environment)/segments")["segments"].array
+    }
+
+    @Test(arguments: Self.sizes) func aChangeOfTheRuleLeavesAnUpload(size: Int) throws {
+        try self.apply([])
+        try self.admin.command(
+            "segment add beta -f -",
+            input: Self.ids(size).joined(separator: "\n")
+        )
+        let answer = try self.apply([], role: "SUPPORT", "--source git --prune")
+        #expect(try answer["applied"].single()["differences"].each("path") == ["rules"])
+        #expect(try answer["drift"].single()["fields"] == ["included"])
+        #expect(try self.included() == Set(Self.ids(size)))
+    }
+
+    @Test(.fullSize, arguments: Self.sizes) func aCommitKeepsTheEditsOfOthers(size: Int) throws {
+        let ids = Self.ids(size)
+        #expect(try self.apply(ids)["applied"].each("subject") == ["beta"])
+        let added = try self.admin.run("segment add beta ana")
+        #expect(added["changes"].each("subject") == ["beta"])
+        try self.admin.run("segment remove beta u1")
+        try self.admin.cluster.restart()
+        let answer = try self.apply(ids.dropFirst() + ["eva"])
+        #expect(try self.included() == Set(ids.dropFirst(2) + ["ana", "eva"]))
+        #expect(answer.description.utf8.count < 2_000 && !answer.description.contains("part-"))
+        #expect(try self.apply(ids.dropFirst() + ["eva"])["state"] == "unchanged")
+    }
+
+    @Test(.fullSize, arguments: Self.sizes, [false, true])
+    func noFileRepeatsWhatWasUndone(size: Int, wasShort: Bool) throws {
+        let (first, second) = (Self.ids(wasShort ? 1 : size - 1), Self.ids(size))
+        try self.apply(first, "")
+        try self.admin.run("undo --yes \(try self.apply(second, "")["change_set"])")
+        let drift = try self.apply(second, "")["drift"].single()
+        #expect(
+            drift.values(of: "subject", "fields", "cause") == ["beta", ["included"], "rollback"]
+        )
+        #expect(try self.included() == Set(first))
+    }
+
+    @Test(.fullSize, arguments: Self.sizes) func aRevertCancelsItsSchedule(size: Int) throws {
+        try self.apply(Self.ids(size))
+        let id = try self.apply(Self.ids(size + 2), "--source git --at 1h")["change_set"]
+        try self.apply(Self.ids(size))
+        #expect(try self.admin.changeSet(id)["change_set"]["state"] == "cancelled")
+        self.admin.cluster.skip(.seconds(3_601))
+        #expect(try self.included().count == size)
+    }
+
+    @Test(.fullSize, arguments: Self.sizes) func anExportUndoesNoLaterEdit(size: Int) throws {
+        try self.apply(Self.ids(size), "")
+        let file = try self.admin.output("export")
+        #expect(!file.contains("part-"))
+        try self.admin.addMember("ana").run("segment add beta ana")
+        let refusal = try self.admin.outcome("apply -f -", input: file)
+        #expect(refusal.status != 0 && refusal.error.contains("segment acme/production/beta\n"))
+    }
+
+    @Test(.fullSize) func answersHaveRoomForTheLongestList() throws {
+        let ids = Self.ids(100_000)
+        let created = try self.apply(ids)["applied"].single()["differences"].single()["after"]
+        #expect(created["included_count"] == 100_000 && created["included"].array.count == 1_000)
+        #expect(try self.admin.outcome("environment diff acme/staging acme/production").status == 1)
+        try self.admin.run("segment add beta ana --only --yes")
+        try self.admin.run("undo --yes")
+        #expect(try self.included() == Set(ids))
+    }
+
+    @Test(.fullSize) func pruningAndShorteningLeaveNoParts() throws {
+        try self.apply(Self.ids(17_000))
+        try self.apply(Self.ids(3))
+        #expect(try self.stored().count == 1)
+        try self.apply(Self.ids(17_000))
+        let answer = try self.apply(segments: [], "--source git --prune")
+        #expect(try answer["applied"].each("subject") == ["beta"] && self.stored().isEmpty)
+    }
+
+    @Test(.fullSize) func filesThatNameThePartsWorkAndCanBecomeOneList() throws {
+        let ids = Self.ids(17_000)
+        try self.apply(ids, "")
+        let parts = try self.stored().map { stored in
+            ["key", "name", "included", "rules"].reduce([:] as JSON) {
+                stored[$1] == .null ? $0 : $0.merging(JSON([$1: stored[$1]]))
+            }
+        }
+        #expect(try self.apply(segments: JSON(parts), "--source git")["state"] == "unchanged")
+        try self.admin.run("segment remove beta u1")
+        #expect(try self.apply(ids)["state"] == "unchanged")
+        try self.apply(ids + ["eva"])
+        #expect(try self.included() == Set(ids + ["eva"]).subtracting(["u1"]))
+    }
+
+    @Test(.fullSize) func environmentsDifferAndPromoteByWholeSegments() throws {
+        try self.apply(Self.ids(17_000), "")
+        try self.apply(["u1"], "-e acme/staging")
+        let fields: JSON = ["key": "dark", "rules": .rules(forSegment: "beta")]
+        try self.admin.send("POST", "\(Acme.staging)/flags", fields)
+        let difference = try self.admin.outcome("environment diff acme/staging acme/production")
+        #expect(difference.output.contains("beta") && !difference.output.contains("part-"))
+        try self.admin.run(
+            "flag promote dark --from acme/staging --to acme/production --replace-segments --yes"
+        )
+        #expect(try self.included() == ["u1"] && self.stored().count == 1)
+    }
+}
