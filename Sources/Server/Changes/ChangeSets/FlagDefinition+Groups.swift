@@ -81,19 +81,34 @@ extension Flag {
     ///
     /// - Parameter fields: those that stay whole.
     func yieldingToShares(of target: Flag, except fields: FieldSet<Field>) -> Flag {
+        // What the target has itself raises nobody.
+        let lists = (target.targeting.targets + target.targeting.rules.compactMap(\.movedList))
+            .filter { target.isOn($0.variation) }
+        let ownRules = Set(
+            FlagGroups(target).ownRules.filter { target.share(of: $0.serve) > .none }.map {
+                (target.audience.clauses + $0.clauses).key
+            }
+        )
         let limited = FlagGroups(target).groups.filter {
             $0.share > .none && $0.share < .all && !$0.condition.isEmpty
         }
         var flag = self
         for group in limited where !fields.contains(.targets) {
             guard let field = group.condition.listedField else { continue }
-            flag.unlist(group.condition[0].texts, of: field, where: self.isOn)
+            let listed = Set(lists.filter { $0.field == field }.flatMap(\.values))
+            flag.unlist(
+                group.condition[0].texts.filter { !listed.contains($0) },
+                of: field,
+                where: self.isOn
+            )
         }
         flag.targeting.overrides = self.targeting.overrides
         guard !fields.contains(.rules) else { return flag }
         let shares = Dictionary(limited.map { ($0.condition.key, $0.share) }, uniquingKeysWith: max)
         let rules = FlagGroups(flag).ownRules.filter {
-            self.share(of: $0.serve) <= shares[(self.audience.clauses + $0.clauses).key] ?? .all
+            let users = (self.audience.clauses + $0.clauses).key
+            return $0.isMovedList || ownRules.contains(users)
+                || self.share(of: $0.serve) <= shares[users] ?? .all
         }
         flag.targeting.rules = flag.rules(withOwn: rules)
         return flag
