@@ -1,8 +1,8 @@
 internal import Flags
 
-/// Bounds the merges of one log entry, in about the time that one ID takes; the changes beyond it conflict by field.
+/// Bounds the merges of one log entry, in about the time that one ID of a segment takes; the changes beyond it conflict by field.
 struct MergeBudget {
-    private static let unitsMax = 150_000
+    private static let unitsMax = 60_000
     /// The cost of any merge.
     private static let fixedUnits = 100
 
@@ -15,8 +15,9 @@ struct MergeBudget {
         let values =
             targeting.overrides.count + targeting.targets.reduce(0) { $0 + $1.values.count }
             + targeting.rules.flatMap(\.clauses).reduce(0) { $0 + $1.values.count }
+        // Each ID of a flag is also ranked.
         return self.spend(
-            values + rows * rows / 8 + steps * (1 + (targeting.overrides.count + rows) / 4)
+            5 * values + rows * rows / 8 + steps * (1 + (targeting.overrides.count + rows) / 4)
         )
     }
 
