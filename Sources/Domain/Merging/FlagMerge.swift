@@ -42,10 +42,14 @@ package struct FlagMerge {
             !own.isDisjoint(with: Self.groupFields) && !other.isDisjoint(with: Self.groupFields)
             && (addsGroups || [self.mine, theirs, self.base].contains(where: \.hasGroupRules))
         let changed = FieldSet(other.inOrder.filter(Self.recipientFields.contains))
-        // An override that has left its field can have become a rule.
-        let lists: [Flag.Field] =
-            [.targets, .rules] + (own.union(other).contains(.rules) ? [.overrides] : [])
-        if areRelated || lists.contains(where: { own.contains($0) && other.contains($0) })
+        // A list that is a rule in one version has no field of its own.
+        let hasMovedLists =
+            !changed.isEmpty && !own.isDisjoint(with: Self.recipientFields)
+            && [self.mine, theirs, self.base].contains {
+                $0.targeting.rules.contains(where: \.isMovedList)
+            }
+        if areRelated || hasMovedLists
+            || [.targets, .rules].contains(where: { own.contains($0) && other.contains($0) })
             || theirs.with(self.merged).passesStop(of: theirs, since: self.base)
         {
             self.mergeRecipients(changed, addsGroups: addsGroups)

@@ -112,6 +112,29 @@ struct RecipientMerge {
             self.edits(of: self.rows.mine, countingGroups: countsGroups),
             self.edits(of: self.rows.theirs, countingGroups: countsGroups)
         )
+        // A group that replaces those it covers is part of my edit, even if it had its share before.
+        let (own, other) = (self.mine.serving, self.theirs.serving)
+        let kept = Set(self.mine.ownRules.map(\.id))
+        let ended =
+            self.base.serving.filter { !own.contains($0) }
+            + self.base.ownRules.filter { !kept.contains($0.id) }.map {
+                UserGroup($0.clauses, at: self.base.flag.share(of: $0.serve))
+            }
+        let lowered = self.base.serving.filter { group in
+            countsGroups && own.contains(group) && !other.contains { $0.covers(group) }
+        }
+        if lowered.contains(where: { group in
+            ended.contains { $0.share > .none && group.covers($0) }
+        }) {
+            return .conflict
+        }
+        // So is a group that it has named at 0 %.
+        let main = self.mine.main
+        if countsGroups, main.share == .none, main.condition.key != self.base.main.condition.key,
+            other.contains(where: { $0.condition.key == main.condition.key })
+        {
+            return .conflict
+        }
         // Both may have replaced a group, each by another one.
         let groups = Set(self.base.serving.map(\.condition.key))
         return mine.compactMap { users, own in

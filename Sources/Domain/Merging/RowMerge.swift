@@ -80,7 +80,15 @@ struct RowMerge {
                 }
             }
             return whole.parts(by: positions).map { part in
-                let found = positions(part.list?.values.first ?? "")
+                var found = positions(part.list?.values.first ?? "")
+                // A stop that they have only narrowed is one that the author of my edit knew.
+                if found[0] == nil, found[2] == nil, part.isStop, let rule = part.own?.rule,
+                    let old = self.base.row(of: .rule(rule.id)), old.isStop,
+                    rule.clauses.implies(old.content.clauses)
+                {
+                    found[0] = self.mine.position(of: .rule(rule.id), as: old.content)
+                    found[2] = self.base.positions[.rule(rule.id)]
+                }
                 var row = self.settled(part, in: groups)
                 row.isNew = row.isNew || found[1] == nil
                 return Node(row: row, inMine: found[0], inTheirs: found[1], inBase: found[2])

@@ -13,9 +13,11 @@ struct SwitchRunTests {
         let rarePromotions = [
             5_394, 8_116, 9_019, 24_337, 28_228, 41_449, 42_924, 45_039, 47_316, 65_214, 75_619,
             83_543, 86_761, 95_651, 110_437, 200_090, 24_531, 31_415, 31_479, 48_427, 67_872,
-            67_981, 78_950,
+            67_981, 78_950, 16_562, 17_060,
         ]
-        let rareSchedules = [75_154, 75_606, 75_612, 75_666, 75_693]
+        let rareSchedules = [
+            3_514, 4_220, 10_647, 12_176, 16_415, 75_154, 75_606, 75_612, 75_666, 75_693,
+        ]
         let seeds =
             Array(1...TestSize.count(3_000, small: 60)) + rareForms + rarePromotions + rareSchedules
         let runs = try seeds.map {
