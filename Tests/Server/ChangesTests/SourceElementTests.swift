@@ -183,6 +183,17 @@ struct SourceElementTests {
         #expect(try self.admin.flag("pay")["rollout_percentage"] == 100)
     }
 
+    @Test func aPlanThatTheFilesRemoveEndsAlsoIfOthersChoseAllPlans() throws {
+        let commit = { (plans: String) in
+            let file = "flags: [{key: pay, target_plans: [\(plans)]}]"
+            try self.git.command("apply -f - --source git", input: file)
+        }
+        _ = try commit("A, B")
+        try self.admin.updateFlag("pay", ["target_plans": []])
+        _ = try commit("B")
+        #expect(try self.admin.flag("pay")["target_plans"] == ["B"])
+    }
+
     @Test(arguments: 1...3) func eachIDIsAsItsLastEditLeftIt(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         let ids = (0..<8).map { "u\($0)" }

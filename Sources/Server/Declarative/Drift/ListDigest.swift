@@ -56,6 +56,10 @@ package struct ListDigest: Equatable, Sendable {
                 isContested = true
             }
             if let second { base.append(second) }
+            // An empty audience has not lost this entry, but means everybody.
+            if theirs.isEmpty, content.isEmpty {
+                base.append(ListElement(key: key, content: content, item: .string(key)))
+            }
         }
         for added in theirElements where other[added.key] != nil {
             guard let rival = own[added.key], rival.content != added.content else { continue }

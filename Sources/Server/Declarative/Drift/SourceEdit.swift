@@ -25,7 +25,15 @@ struct SourceEdit: Sendable {
         func carrying(_ document: Value, _ isStated: (String) -> Bool) -> Value {
             var fields = document.fields
             for (name, change) in self.lists where isStated(name) {
-                let (list, loses) = change.carried(into: document[name].arrayItems ?? [])
+                let stated = document[name].arrayItems ?? []
+                // An empty audience means everybody, so the files' edit replaces the schedule's.
+                let isWhole =
+                    [Flag.Field.plans, .roles, .companies, .regions].map(\.rawValue).contains(name)
+                    && !self.base.matches(name, in: self.file)
+                    && ([stated, change.file, change.before].contains([])
+                        || change.last.text.isEmpty)
+                let (list, loses) =
+                    isWhole ? (change.after, true) : change.carried(into: stated)
                 (fields[name], isOverruled) = (.array(list), isOverruled || loses)
                 guard list == change.after, let field = Flag.Field(rawValue: name) else { continue }
                 settled.insert(field)

@@ -40,8 +40,16 @@ extension Turn {
         for (id, entry) in call.entries {
             guard let base = self.journal.files.bases[id] else { continue }
             guard base.entry.plans == entry.plans else {
+                let present = Set(self.after.flag(id)?.audience.plans ?? [])
+                let edited = entry.plans.symmetricDifference(base.entry.plans)
                 self.expect(
-                    new.allSatisfy { $0.plans(of: id) ?? entry.plans == entry.plans },
+                    new.compactMap { $0.plans(of: id) }.allSatisfy { plans in
+                        // No plans mean all of them.
+                        [plans, present, entry.plans, base.entry.plans].contains([])
+                            ? plans == entry.plans
+                            : plans.symmetricDifference(present).intersection(edited)
+                                .isDisjoint(with: plans.symmetricDifference(entry.plans))
+                    },
                     .source,
                     "git changed the plans of \(id), and its schedule still sets older ones"
                 )
@@ -91,8 +99,16 @@ extension Turn {
                 "git reverted plans of \(id) that never took effect, and others were overwritten"
             )
         }
+        let (had, has) = (Set(old.audience.plans), Set(new.audience.plans))
+        // Some of git's edits still wait, so it has changed a plan for certain only if all its earlier files differ.
+        let edits = (base.earlierPlans + [base.entry.plans]).map(entry.plans.symmetricDifference)
+        let certain = edits.reduce(edits[0]) { $0.intersection($1) }
+        let isMerged =
+            ![had, has, entry.plans].contains([])
+            && has.symmetricDifference(entry.plans).isDisjoint(with: certain)
+            && has.symmetricDifference(had).isSubset(of: edits.joined())
         self.expect(
-            Set(new.audience.plans) == entry.plans,
+            has == entry.plans || isMerged,
             .source,
             "git changed the plans of \(id), and they were not written"
         )
