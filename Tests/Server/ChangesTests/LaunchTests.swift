@@ -34,6 +34,30 @@ struct LaunchTests {
         #expect(try self.served("--company bank --attribute os=ios") == [true])
     }
 
+    @Test(arguments: [
+        ("flag on pay --company bank", "0% --company bank"),
+        ("flag update pay --add-rule plan=A", "0.001% --plan A --company bank"),
+    ])
+    func neitherAShareOfZeroNorAWiderRuleIsAWayAround(source: String, share: String) throws {
+        try self.run("\(source) -e staging", "flag on pay \(share)")
+        for _ in 1...2 {
+            #expect(
+                try self.admin.command(Self.promote).error.contains("keeps its own percentages")
+            )
+            #expect(try self.served("--company bank --plan A") == [false])
+        }
+    }
+
+    @Test func aCompanyThatIsFinishedInTheSourceKeepsItsShareInTheTarget() throws {
+        try self.run(
+            "flag on pay 50% --company bank -e staging",
+            "flag on pay 0.001% --company bank",
+            "flag on pay --company bank -e staging",
+            Self.promote
+        )
+        #expect(try self.served("--company bank") == [false])
+    }
+
     @Test func aPilotLeavesTheGroupsThatWaitAtZero() throws {
         try self.run(
             "flag on pay 25% --plan A -e staging",

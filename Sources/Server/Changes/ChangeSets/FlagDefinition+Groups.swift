@@ -90,7 +90,7 @@ extension Flag {
             }
         )
         let limited = FlagGroups(target).groups.filter {
-            $0.share > .none && $0.share < .all && !$0.condition.isEmpty
+            ($0.share > .none || target.isServing) && $0.share < .all && !$0.condition.isEmpty
         }
         var flag = self
         for group in limited where !fields.contains(.targets) {
@@ -104,11 +104,10 @@ extension Flag {
         }
         flag.targeting.overrides = self.targeting.overrides
         guard !fields.contains(.rules) else { return flag }
-        let shares = Dictionary(limited.map { ($0.condition.key, $0.share) }, uniquingKeysWith: max)
-        let rules = FlagGroups(flag).ownRules.filter {
-            let users = (self.audience.clauses + $0.clauses).key
-            return $0.isMovedList || ownRules.contains(users)
-                || self.share(of: $0.serve) <= shares[users] ?? .all
+        let rules = FlagGroups(flag).ownRules.filter { rule in
+            let (users, share) = (self.audience.clauses + rule.clauses, self.share(of: rule.serve))
+            return rule.isMovedList || ownRules.contains(users.key)
+                || !limited.contains { $0.share < share && $0.condition.implies(users) }
         }
         flag.targeting.rules = flag.rules(withOwn: rules)
         return flag

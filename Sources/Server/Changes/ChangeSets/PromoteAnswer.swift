@@ -142,16 +142,17 @@ private struct Promotion {
         if let present, keepsShares,
             self.kept.union(self.included).contains(.rules)
                 || ![original, present].contains(where: \.hasRearrangedShares),
-            original.needsGroups(
-                of: present,
-                hasOwnAudience: try self.hasOwnAudience(present, original)
-            )
-        {
-            keepsGroups = true
-            original = promoted.yieldingToShares(
+            case let yielded = promoted.yieldingToShares(
                 of: present,
                 except: self.kept.union(self.included)
+            ),
+            promoted.needsGroups(
+                of: present,
+                hasOwnAudience: try self.hasOwnAudience(present, promoted)
+                    || yielded.targeting != promoted.targeting
             )
+        {
+            (original, keepsGroups) = (yielded, true)
         }
         let source = self.context.portableDefinition(of: original, in: self.source)
         var wanted = source
@@ -288,7 +289,9 @@ private struct Promotion {
         from original: Flag
     ) {
         let (own, given) = (FlagGroups(present).groups, FlagGroups(original).groups)
-        guard present.isControlled || own.contains(where: { $0.share > .none }) else {
+        let whole = self.context.store.flag(self.source, original.key)?.flag
+        let hasYielded = whole?.targeting != original.targeting
+        guard hasYielded || present.isControlled || own.contains(where: { $0.share > .none }) else {
             return self.clearShares(of: original, in: &wanted)
         }
         guard !self.kept.contains(.rules) else {
@@ -303,7 +306,7 @@ private struct Promotion {
             replacesRules: self.included.contains(.rules)
         )
         if self.chosen.contains(present.key),
-            Set(own.map(\.condition)) != Set(given.map(\.condition))
+            hasYielded || Set(own.map(\.condition)) != Set(given.map(\.condition))
         {
             self.draft.warnings.append(.groupsStay(present.key, self.target))
         }
