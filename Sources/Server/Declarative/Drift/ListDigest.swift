@@ -57,7 +57,7 @@ package struct ListDigest: Equatable, Sendable {
             }
             if let second { base.append(second) }
             // An empty audience has not lost this entry, but means everybody.
-            if theirs.isEmpty, content.isEmpty {
+            if mine.isEmpty || theirs.isEmpty, content.isEmpty {
                 base.append(ListElement(key: key, content: content, item: .string(key)))
             }
         }
