@@ -75,9 +75,7 @@ package struct SegmentRow: Equatable, Sendable {
     }
 
     private static func document(_ members: [String: Value]) -> Value {
-        .object(
-            members.filter { $1 != .null }.map { Value.Field(name: $0, value: $1) }.sortedByName()
-        )
+        .object(of: members.filter { $1 != .null })
     }
 }
 

@@ -52,8 +52,6 @@ struct PastFlag {
             Principal(try row.text("actor")).actor
         )
         fields[Flag.Field.revision.rawValue] = .whole(self.revision.rawValue)
-        let members = fields.sorted { $0.key < $1.key }
-            .map { Value.Field(name: $0.key, value: $0.value) }
-        return try Flag(document: .object(members))
+        return try Flag(document: .object(of: fields))
     }
 }

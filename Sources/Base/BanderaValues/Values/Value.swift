@@ -66,4 +66,9 @@ extension Value {
         guard case .object(let fields) = self else { return [:] }
         return Dictionary(fields.map { ($0.name, $0.value) }) { first, _ in first }
     }
+
+    /// The object with these members, in the order of their names.
+    package static func object(of members: [String: Value]) -> Value {
+        .object(members.map { Field(name: $0, value: $1) }.sortedByName())
+    }
 }

@@ -162,7 +162,6 @@ package struct MergeConflict: Error {
 extension Documented {
     /// Reads the object that has these members.
     init(members: [String: Value]) throws {
-        let fields = members.sorted { $0.key < $1.key }.map { Value.Field(name: $0, value: $1) }
-        try self.init(document: .object(fields))
+        try self.init(document: .object(of: members))
     }
 }

@@ -33,10 +33,10 @@ struct PastChange {
     ///
     /// Other entries can have come and gone since; it also returns the lists in which its own have.
     func withLists(of present: Segment?) -> (change: PastChange, conflicts: [String]) {
-        func document(_ members: Members?) -> Value {
-            .object((members ?? [:]).map { Value.Field(name: $0, value: $1) }.sortedByName())
-        }
-        let row = SegmentRow(before: document(self.before), after: document(self.after))
+        let row = SegmentRow(
+            before: .object(of: self.before ?? [:]),
+            after: .object(of: self.after ?? [:])
+        )
         guard row.isAbridged else { return (self, []) }
         let later = present?.document ?? .null
         let whole = row.whole(given: later)

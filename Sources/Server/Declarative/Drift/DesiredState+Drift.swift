@@ -113,6 +113,6 @@ extension Documented {
         guard let names, let present = present?.document else { return }
         var fields = self.document.fields
         for name in names { fields[name] = present[name] == .null ? nil : present[name] }
-        self = try Self(document: .object(fields.map { Value.Field(name: $0, value: $1) }))
+        self = try Self(document: .object(of: fields))
     }
 }

@@ -38,7 +38,7 @@ struct SourceEdit: Sendable {
                 guard list == change.after, let field = Flag.Field(rawValue: name) else { continue }
                 settled.insert(field)
             }
-            return .object(fields.map { Value.Field(name: $0, value: $1) }.sortedByName())
+            return .object(of: fields)
         }
         switch command {
         case .putSegment(let place, let old):

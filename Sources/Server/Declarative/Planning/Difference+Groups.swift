@@ -105,12 +105,6 @@ extension Value {
         return .object(of: fields)
     }
 
-    private static func object(of fields: [String: Value]) -> Value {
-        .object(
-            fields.sorted { $0.key < $1.key }.map { Value.Field(name: $0.key, value: $0.value) }
-        )
-    }
-
     /// The document of some fields of a flag, with `groups` in place of their rules.
     private func listingRules(_ wording: GroupWording) -> Value {
         var (own, groups): ([Value], [String]) = ([], [])
