@@ -104,8 +104,13 @@ struct Table: Equatable, Sendable {
 
     private static func padded(_ cells: [String], _ widths: [Int], _ columns: [Column]) -> String {
         var line = ""
-        for (index, cell) in cells.enumerated() {
-            let padding = String(repeating: " ", count: max(0, widths[index] - cell.count))
+        let last = cells.lastIndex { !$0.isEmpty } ?? 0
+        for (index, cell) in cells.enumerated().prefix(last + 1) {
+            let isOpen = index == last && !columns[index].isNumeric
+            let padding = String(
+                repeating: " ",
+                count: isOpen ? 0 : max(0, widths[index] - cell.count)
+            )
             line += index == 0 ? "" : "  "
             line += columns[index].isNumeric ? padding + cell : cell + padding
         }
