@@ -27,7 +27,7 @@ struct FlagListOptions: ParsableArguments {
     @Option(
         name: .customLong("remove-target"),
         help: ArgumentHelp(
-            "Users to remove from the individual targets. May be repeated.",
+            "Users or companies to remove from the individual targets. May be repeated.",
             valueName: "[variation=]user[,…]"
         )
     )

@@ -6,7 +6,7 @@ struct FlagListChanges: Equatable {
     var addedTags: [String] = []
     var removedTags: [String] = []
     var addedTargets: [Target] = []
-    /// Targeting keys, each alone or after `variation=`.
+    /// IDs, each alone or after `variation=`.
     var removedTargets: [String] = []
     var addedRules: [Rule] = []
     /// Ids.
@@ -24,7 +24,7 @@ struct FlagListChanges: Equatable {
         var flag = present
         // Targets behind an exception are stored as rules, and still belong to the options for targets.
         let replacesTargets = patch.targets != nil
-        var ended: [String] = []
+        var ended: Set<[String]> = []
         if !self.addedTags.isEmpty || !self.removedTags.isEmpty {
             try Self.check(patch.tags == nil, "--tag")
             try Self.check(self.removedTags, areIn: flag.labels.tags, "tag", of: flag)
@@ -37,14 +37,11 @@ struct FlagListChanges: Equatable {
             try Self.check(patch.targets == nil, "--target")
             let moved = flag.targeting.rules.filter { $0.movedFrom == .targets }
             let all = flag.targeting.targets + moved.compactMap(\.movedList)
-            let users = all.filter(Self.isByKey).flatMap { target in
-                target.values.map { (name: $0, long: "\(target.variation)=\($0)") }
-            }
-            ended = try Self.names(self.removedTargets, among: users, "target", of: flag)
+            ended = try self.endedTargets(among: all, of: flag)
             patch.targets = self.targets(flag.targeting.targets, without: ended)
         }
         flag.removeFromMovedLists { list, origin, id in
-            origin == .targets && (replacesTargets || Self.isByKey(list) && ended.contains(id))
+            origin == .targets && (replacesTargets || ended.contains([list.field, id]))
         }
         if !self.addedRules.isEmpty || !self.removedRules.isEmpty {
             try Self.check(patch.rules == nil, "--rule")
@@ -61,10 +58,14 @@ struct FlagListChanges: Equatable {
         if !self.addedPrerequisites.isEmpty || !self.removedPrerequisites.isEmpty {
             try Self.check(patch.prerequisites == nil, "--prerequisite")
             let keys = flag.targeting.prerequisites.map {
-                (name: $0.flag.rawValue, long: "\($0.flag)=\($0.variations.joined(separator: ","))")
+                (
+                    name: $0.flag.rawValue,
+                    long: "\($0.flag)=\($0.variations.joined(separator: ","))",
+                    item: $0.flag.rawValue
+                )
             }
             let gone =
-                try Self.names(self.removedPrerequisites, among: keys, "prerequisite", of: flag)
+                try Self.items(self.removedPrerequisites, among: keys, "prerequisite", of: flag)
                 + self.addedPrerequisites.map(\.flag.rawValue)
             patch.prerequisites =
                 flag.targeting.prerequisites.filter { kept in
@@ -73,11 +74,25 @@ struct FlagListChanges: Equatable {
         }
     }
 
-    private func targets(_ present: [Target], without removed: [String]) -> [Target] {
-        let gone = removed + self.addedTargets.flatMap(\.values)
+    /// The fields and IDs that it removes; an ID is that of a user, if some list of users has it.
+    private func endedTargets(
+        among all: [Target],
+        of flag: Flags.Flag
+    ) throws(CommandFailure) -> Set<[String]> {
+        let entries = (all.filter(Self.isByKey) + all.filter { !Self.isByKey($0) }).flatMap {
+            list in
+            list.values.map { (name: $0, long: "\(list.variation)=\($0)", item: [list.field, $0]) }
+        }
+        return Set(try Self.items(self.removedTargets, among: entries, "target", of: flag))
+    }
+
+    private func targets(_ present: [Target], without removed: Set<[String]>) -> [Target] {
         var targets = present
-        for index in targets.indices where Self.isByKey(targets[index]) {
-            targets[index].values = Self.removing(gone, from: targets[index].values)
+        for (index, target) in present.enumerated() {
+            let gone =
+                removed.filter { $0[0] == target.field }.map { $0[1] }
+                + (Self.isByKey(target) ? self.addedTargets.flatMap(\.values) : [])
+            targets[index].values = Self.removing(gone, from: target.values)
         }
         for added in self.addedTargets {
             let isSame = { (other: Target) in other.variation.isSame(as: added.variation) }
@@ -134,27 +149,27 @@ struct FlagListChanges: Equatable {
         list.filter { kept in !texts.contains { $0.isSame(as: kept) } }
     }
 
-    /// The names of the items to remove, which may be written in the long form that added them.
-    private static func names(
+    /// The items to remove, whose names may be written in the long form that added them.
+    private static func items<Item>(
         _ removed: [String],
-        among present: [(name: String, long: String)],
+        among present: [(name: String, long: String, item: Item)],
         _ kind: String,
         of flag: Flags.Flag
-    ) throws(CommandFailure) -> [String] {
-        var names: [String] = []
+    ) throws(CommandFailure) -> [Item] {
+        var items: [Item] = []
         for text in removed {
             // A user's key can contain `=` itself.
             let item =
                 present.first { $0.name.isSame(as: text) }
                 ?? present.first { $0.long.isSame(as: text) }
             if let item {
-                names.append(item.name)
+                items.append(item.item)
             } else {
                 let known = present.map { text.contains("=") ? $0.long : $0.name }
                 try Self.check([text], areIn: known, kind, of: flag)
             }
         }
-        return names
+        return items
     }
 
     /// Refuses to remove what is not there, which is probably mistyped.

@@ -34,9 +34,7 @@ struct FlagUpdateCommand: AsyncParsableCommand {
             try self.patch(in: zone)
         }
         let lists = try self.lists.changes()
-        // A schedule can be for a flag that an earlier one creates.
-        let readsTargets = patch.targets != nil && self.terms.at.isEmpty
-        guard lists.isEmpty, self.values.isEmpty, patch.rules == nil, !readsTargets else {
+        guard lists.isEmpty, self.values.isEmpty, patch.rules == nil, patch.targets == nil else {
             try await self.change(key, patch, lists)
             return
         }
@@ -77,7 +75,16 @@ struct FlagUpdateCommand: AsyncParsableCommand {
         try await ClusterSession.run(self.connection, doing: doing) { session in
             let environment = try session.settings.requiredEnvironment()
             for attempt in 1... {
-                let flag = try await session.client.getFlag(key, in: environment).flag
+                let flag: Flags.Flag
+                do {
+                    flag = try await session.client.getFlag(key, in: environment).flag
+                } catch let error as BanderaError
+                    where error.code == .notFound && !self.terms.at.isEmpty && lists.isEmpty
+                    && self.values.isEmpty
+                {
+                    // An earlier schedule can create it.
+                    flag = Flags.Flag(unstored: FlagDefinition(key: key))
+                }
                 var patch = patch
                 let given = patch.rules
                 try lists.add(to: &patch, for: flag)
