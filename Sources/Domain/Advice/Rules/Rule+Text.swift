@@ -101,7 +101,7 @@ extension Clause {
 
     private func words(around values: String, isStrict: Bool = false) -> String {
         let symbol = RuleSyntax.symbol(of: self)
-        let saysLenient = self.isLenient && (symbol == nil || !RuleSyntax.hasShortVersion(self))
+        let saysLenient = self.isLenient && (symbol == nil || !self.hasShortVersion)
         let subject =
             self.attribute == Flag.targetingKeyName
             ? RuleSyntax.user : self.attribute.isEmpty ? "" : RuleSyntax.quoting(self.attribute)

@@ -85,16 +85,9 @@ private struct RuleReader {
             }
         }
         let words = clause.comparison == .exists ? [] : try self.values(of: clause, after: spelling)
-        let isStrict =
-            try self.readOptions(into: &clause) || clause.comparison != .isIn || clause.isLenient
-        let withTwins = words.flatMap {
-            $0.value.kind == .number
-                ? [$0.value] + RuleSyntax.twins(of: $0.text, in: clause) : [$0.value]
-        }
-        clause.values =
-            isStrict || withTwins.count > FlagsLimits.valuesPerClauseMax
-            ? words.map(\.value) : withTwins
-        if Self.isOrder(spelling), RuleSyntax.hasShortVersion(clause) { clause.isLenient = true }
+        let isStrict = try self.readOptions(into: &clause)
+        clause.values = isStrict ? words.map(\.value) : clause.twinning(words)
+        if Self.isOrder(spelling), clause.hasShortVersion { clause.isLenient = true }
         return clause
     }
 

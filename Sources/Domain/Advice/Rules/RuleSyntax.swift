@@ -42,7 +42,7 @@ enum RuleSyntax {
             if case .string(let text) = value { text } else { value.json }
         }
         guard let first, clause.values.count == 1, !clause.isNegated,
-            clause.isLenient || !Self.hasShortVersion(clause)
+            clause.isLenient || !clause.hasShortVersion
         else { return nil }
         return Self.orders.keys.first {
             Self.comparison($0, before: first, of: clause.attribute) == clause.comparison
@@ -64,12 +64,6 @@ enum RuleSyntax {
             || attribute.hasSuffix("Version")
     }
 
-    /// Whether it has a version such as `17` or `v2.10`, which a symbol compares leniently.
-    static func hasShortVersion(_ clause: Clause) -> Bool {
-        clause.comparison.comparesVersions
-            && clause.texts.contains { text in text.count { $0 == "." } < 2 || text.hasPrefix("v") }
-    }
-
     /// The value of a word without quotes: a number or a Boolean where the clause can compare those, and else a text.
     static func value(_ word: String, in clause: Clause) -> Value {
         let takesNumbers =
@@ -85,7 +79,15 @@ enum RuleSyntax {
 
     /// The reason why a word without quotes is no clear value of a clause.
     static func doubt(about word: String, in clause: Clause) -> Phrase? {
-        guard clause.comparison == .isIn else { return nil }
+        guard clause.comparison == .isIn else {
+            let isNumeric = clause.comparison.rawValue.hasPrefix("number_")
+            let isGrouped =
+                (isNumeric
+                    || clause.comparison.comparesVersions && !Self.namesVersion(clause.attribute))
+                && Self.hasThousands(word, isVersion: !isNumeric)
+            return isGrouped || isNumeric && Self.value(word, in: clause).kind == .string
+                ? .expectedNumber : nil
+        }
         let lower = word.lowercased()
         if word.contains("*") { return .meantPattern }
         if lower.hasSuffix(".x"), Self.namesVersion(clause.attribute) {
@@ -94,6 +96,15 @@ enum RuleSyntax {
         if Self.absences.contains(lower) { return .meantExists }
         return lower != word && Self.value(lower, in: clause).kind == .bool
             ? .meantBoolean(lower) : nil
+    }
+
+    /// Whether its dots separate thousands, as in `1.500`; a decimal number or a version would not have its zeros.
+    private static func hasThousands(_ word: String, isVersion: Bool) -> Bool {
+        let parts = word.split(separator: ".", omittingEmptySubsequences: false)
+        guard parts.count > 1, parts[0].count <= 3, parts[0].first != "0",
+            parts.joined().allSatisfy(\.isNumber), parts.dropFirst().allSatisfy({ $0.count == 3 })
+        else { return false }
+        return parts.dropFirst().contains { (isVersion ? $0.first : $0.last) == "0" }
     }
 
     /// A name, in quotes unless it is a plain word.
@@ -112,10 +123,18 @@ extension ClauseOperator {
     package var comparesVersions: Bool { self.rawValue.hasPrefix("semver_") }
 }
 
+extension Clause {
+    /// Whether it has a version such as `17` or `v2.10`, which only a lenient clause can compare.
+    package var hasShortVersion: Bool {
+        self.comparison.comparesVersions
+            && self.texts.contains { text in text.count { $0 == "." } < 2 || text.hasPrefix("v") }
+    }
+}
+
 /// Applications send `2.9` as a number or as a text, so a number in a typed list is followed by its *twins*.
 extension Clause {
     /// Its values without their twins, each with the text that was typed if it has them.
-    var typed: [(value: Value, text: String?)] {
+    package var typed: [(value: Value, text: String?)] {
         var (typed, rest): ([(Value, String?)], _) = ([], self.values[...])
         while let value = rest.popFirst() {
             guard self.comparison == .isIn, value.kind == .number,
@@ -130,6 +149,17 @@ extension Clause {
             rest.removeFirst(twins.count)
         }
         return typed
+    }
+
+    /// Some typed values with their twins, as far as a clause has room for those.
+    package func twinning(_ words: [(value: Value, text: String)]) -> [Value] {
+        let values = words.flatMap {
+            $0.value.kind == .number
+                ? [$0.value] + RuleSyntax.twins(of: $0.text, in: self) : [$0.value]
+        }
+        let isStrict = self.comparison != .isIn || self.isLenient
+        return isStrict || values.count > FlagsLimits.valuesPerClauseMax
+            ? words.map(\.value) : values
     }
 
     /// The clause with each number and its twins as one value.

@@ -56,6 +56,10 @@ extension Phrase {
         en: "expected one value, such as 1500 or 1.5; a list needs 'in'",
         es: "se esperaba un solo valor, como 1500 o 1.5; una lista necesita 'in'"
     )
+    static let expectedNumber = Phrase(
+        en: "expected a number such as 1500 or 1.5, or a date such as 2027-02-01",
+        es: "se esperaba un número como 1500 o 1.5, o una fecha como 2027-02-01"
+    )
     static let meantExists = Phrase(
         en:
             "to test whether the attribute is there, use 'exists' or 'not exists'; as a text, this word needs quotes",

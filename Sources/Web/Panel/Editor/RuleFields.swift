@@ -1,3 +1,4 @@
+internal import Advice
 internal import Flags
 internal import Markup
 
@@ -74,19 +75,21 @@ struct RuleFields: PanelView {
             && ![.before, .after, .position].contains(clause.comparison)
     }
 
-    /// Whether a stored clause has other values where texts are expected; they must stay what they are.
+    /// Whether a stored clause has other values where texts are expected, or numbers without their texts; they must stay what they are.
     private static func isTyped(_ clause: Clause) -> Bool {
-        self.takesTexts(clause) && clause.values.contains { $0.kind != .string }
+        guard !self.takesTexts(clause) else { return clause.values.contains { $0.kind != .string } }
+        return clause.comparison == .isIn
+            && clause.typed.contains { $0.value.kind == .number && $0.text == nil }
     }
 
     /// The values as they are typed.
     static func lines(of clause: Clause) -> [String] {
-        let isPlain = self.takesTexts(clause) && !self.isTyped(clause)
-        return clause.values.map {
-            if isPlain, case .string(let text) = $0 {
+        guard !self.isTyped(clause) else { return clause.values.map { ValueText.text($0) } }
+        return clause.typed.map { value, typed in
+            if self.takesTexts(clause), case .string(let text) = value {
                 ValueText.line(text)
             } else {
-                ValueText.text($0)
+                typed ?? ValueText.text(value)
             }
         }
     }
@@ -106,9 +109,15 @@ struct RuleFields: PanelView {
                 isLenient: form.has("lenient") && comparison.canBeLenient
             )
             guard comparison != .exists else { return clause }
-            clause.values =
-                Self.takesTexts(clause) && !form.has("typed")
-                ? form.texts("values").map(Value.string) : form.lines("values").map(ValueText.value)
+            let words = form.lines("values").map { (value: ValueText.value($0), text: $0) }
+            if form.has("typed") {
+                clause.values = words.map(\.value)
+            } else {
+                clause.values =
+                    Self.takesTexts(clause)
+                    ? form.texts("values").map(Value.string) : clause.twinning(words)
+            }
+            if clause.hasShortVersion { clause.isLenient = true }
             if comparison.rawValue.hasPrefix("number_") {
                 try form.lines("values").forEach(self.checkIsUnambiguous)
             }
