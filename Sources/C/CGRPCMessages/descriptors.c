@@ -5755,7 +5755,7 @@ static const cgrpc_file files[] = {
         "B\000R\006offset\022.\012"
         "\005parts\030\004 \003(\0132\026.bandera.v1.ChangePartB\000R\005parts\022\026\012"
         "\005bytes\030\005 \001(\015"
-        "B\000R\005bytes:\000\042\237\002\012"
+        "B\000R\005bytes:\000\042\277\002\012"
         "\020ChangeSubmission\022\042\012"
         "\014organization\030\001 \001(\011R\014organization\0226\012"
         "\007portion\030\002 \001(\0132\034.bandera.v1.ChangeSetPortionR\007portion\022\024\012"
@@ -5765,7 +5765,8 @@ static const cgrpc_file files[] = {
         "\006undoes\030\006 \001(\004B\000R\006undoes\022\034\012"
         "\010replaces\030\007 \001(\004B\000R\010replaces\022!\012"
         "\013source_name\030\010 \001(\011B\000R\012"
-        "sourceName:\000B\013\012"
+        "sourceName\022\036\012"
+        "\011mergeable\030\011 \001(\010B\000R\011mergeable:\000B\013\012"
         "\011scheduled\042E\012"
         "\013ChangeSetId\022\042\012"
         "\014organization\030\001 \001(\011R\014organization\022\020\012"
@@ -5965,7 +5966,7 @@ static const cgrpc_file files[] = {
         "\012"
         "bandera.v1B\015"
         "CommandsProtoP\001Z1bandera.example/proto/bandera/client/v1;banderav1\252\002\012"
-        "Bandera.V1J\341c\012"
+        "Bandera.V1J\204d\012"
         "Y\012"
         "\001\014\022\003\000\000\000\032O The messages of `Flags/Write`: the commands that change the replicated state.\012"
         "\012"
@@ -6227,6 +6228,9 @@ static const cgrpc_file files[] = {
         "\012"
         "!\012"
         "\004\004\004\002\007\022\003\000\000\000\032\024 As in `ChangeSet`.\012"
+        "\012"
+        "!\012"
+        "\004\004\004\002\010\022\003\000\000\000\032\024 As in `ChangeSet`.\012"
         "\012"
         "%\012"
         "\002\004\005\022\003\000\000\000\032\032 Identifies a change set.\012"
@@ -6523,7 +6527,7 @@ static const cgrpc_file files[] = {
         "*\012"
         "\004\004.\002\002\022\003\000\000\000\032\035 The least role that has it.\012"
         "b\006proto3",
-        23005,
+        23072,
     },
     {
         "bandera/client/v1/drills.proto",
@@ -8727,7 +8731,7 @@ static const cgrpc_file files[] = {
         "bandera.flags.v1.ChangeTally "
         "bandera.flags.v1.ChangeConflict ",
         "\012"
-        "!bandera/flags/v1/changesets.proto\022\020bandera.flags.v1\042\241\007\012"
+        "!bandera/flags/v1/changesets.proto\022\020bandera.flags.v1\042\301\007\012"
         "\011ChangeSet\022\020\012"
         "\002id\030\001 \001(\004B\000R\002id\022\042\012"
         "\014organization\030\002 \001(\011R\014organization\0226\012"
@@ -8759,7 +8763,8 @@ static const cgrpc_file files[] = {
         "\011approvals\030\027 \003(\0132 .bandera.flags.v1.ChangeApprovalB\000R\011approvals\022!\012"
         "\013source_name\030\030 \001(\011B\000R\012"
         "sourceName\022/\012"
-        "\023first_created_at_ms\030\031 \001(\003B\000R\020firstCreatedAtMs:\000B\013\012"
+        "\023first_created_at_ms\030\031 \001(\003B\000R\020firstCreatedAtMs\022\036\012"
+        "\011mergeable\030\032 \001(\010B\000R\011mergeable:\000B\013\012"
         "\011scheduledB\012"
         "\012"
         "\010finished\042Y\012"
@@ -8788,7 +8793,7 @@ static const cgrpc_file files[] = {
         "\030CHANGE_SET_STATE_APPLIED\020\004\022\036\012"
         "\032CHANGE_SET_STATE_CANCELLED\020\005\022\033\012"
         "\027CHANGE_SET_STATE_FAILED\020\006\032\000Bh\012"
-        "\020bandera.flags.v1B\017ChangeSetsProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\206\033\012"
+        "\020bandera.flags.v1B\017ChangeSetsProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\220\034\012"
         "a\012"
         "\001\014\022\003\000\000\000\032W Change sets: changes of one organization that take effect together, at once or later.\012"
         "\012"
@@ -8894,6 +8899,9 @@ static const cgrpc_file files[] = {
         "\004\004\000\002\030\022\003\000\000\000\032\207\001 If it has taken over or moved a schedule, the time at which those changes were first submitted.\012"
         " Unit: milliseconds since 1970 (UTC).\012"
         "\012"
+        "\207\001\012"
+        "\004\004\000\002\031\022\003\000\000\000\032z For a waiting set of the switch: whether its changes show all that was asked, so that other edits can be merged into it.\012"
+        "\012"
         "3\012"
         "\002\004\001\022\003\000\000\000\032( An approval of a scheduled change set.\012"
         "\012"
@@ -8944,7 +8952,7 @@ static const cgrpc_file files[] = {
         "*\012"
         "\004\004\003\002\006\022\003\000\000\000\032\035 The revision of the change.\012"
         "b\006proto3",
-        5188,
+        5358,
     },
     {
         "bandera/client/v1/changes.proto",

@@ -174,6 +174,9 @@ extension Flag {
         .passesStop(knowingTheirs: isKnown)
     }
 
+    /// Whether a release or an experiment decides its rollout.
+    package var isControlled: Bool { self.release != nil || self.phase != nil }
+
     /// The same flag with another definition.
     package func with(_ definition: FlagDefinition) -> Flag {
         var flag = self

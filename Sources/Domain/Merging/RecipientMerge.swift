@@ -17,21 +17,33 @@ struct RecipientMerge {
     init(mine: Flag, theirs: Flag, base: Flag, addsGroups: Bool) {
         var flags = [mine, theirs, base]
         self.hasPlainAudience = !addsGroups && !flags.contains(where: \.hasGroupRules)
-        if !self.hasPlainAudience, theirs.release == nil, theirs.phase == nil,
-            flags.contains(where: { $0.audience != base.audience }),
-            case let groups = flags.map(FlagGroups.init), groups.allSatisfy(\.isExact),
-            groups[..<2].allSatisfy({
-                $0.changesGroups(of: groups[2]) || $0.addsRule(to: groups[2])
-            })
-        {
-            flags = groups.map {
-                var open = $0
-                open.openAudience { $0.clauses = $1 }
-                return open.stored()
-            }
+        if !self.hasPlainAudience, !theirs.isControlled, let aligned = Self.aligned(flags) {
+            flags = aligned
         }
         let elements = flags.map(RankedElements.init)
         self.rows = RowMerge(mine: elements[0], theirs: elements[1], base: elements[2])
+    }
+
+    /// The three versions with each group in one form; `nil` if they have that already, or cannot be read.
+    private static func aligned(_ flags: [Flag]) -> [Flag]? {
+        let read = flags.map(FlagGroups.init)
+        guard read.allSatisfy(\.isExact) else { return nil }
+        let hasAudiences = flags.contains { $0.audience != flags[2].audience }
+        var open = read
+        for index in open.indices where hasAudiences {
+            open[index].openAudience { $0.clauses = $1 }
+        }
+        // A group at 100 % becomes a rule beside a smaller share, which is no edit of it.
+        let rules = open.flatMap { version in open.flatMap(version.rules(replacingGroupsOf:)) }
+        let addGroups = read[..<2].allSatisfy {
+            $0.changesGroups(of: read[2]) || $0.addsRule(to: read[2])
+        }
+        guard !rules.isEmpty || hasAudiences && addGroups else { return nil }
+        return open.map { version in
+            var groups = version
+            for rule in rules { groups.replaceGroup(by: rule) }
+            return groups.stored()
+        }
     }
 
     private var mine: FlagGroups { self.rows.mine.ranking.groups }
@@ -81,7 +93,7 @@ struct RecipientMerge {
             return theirs
         }
         guard theirs.changesGroups(of: base) else { return mine }
-        guard theirs.flag.release == nil, theirs.flag.phase == nil,
+        guard !theirs.flag.isControlled,
             [mine, theirs, base].allSatisfy({
                 $0.flag.targeting.weights.isEmpty && $0.dormant.isEmpty
             })
@@ -112,29 +124,6 @@ struct RecipientMerge {
             self.edits(of: self.rows.mine, countingGroups: countsGroups),
             self.edits(of: self.rows.theirs, countingGroups: countsGroups)
         )
-        // A group that replaces those it covers is part of my edit, even if it had its share before.
-        let (own, other) = (self.mine.serving, self.theirs.serving)
-        let kept = Set(self.mine.ownRules.map(\.id))
-        let ended =
-            self.base.serving.filter { !own.contains($0) }
-            + self.base.ownRules.filter { !kept.contains($0.id) }.map {
-                UserGroup($0.clauses, at: self.base.flag.share(of: $0.serve))
-            }
-        let lowered = self.base.serving.filter { group in
-            countsGroups && own.contains(group) && !other.contains { $0.covers(group) }
-        }
-        if lowered.contains(where: { group in
-            ended.contains { $0.share > .none && group.covers($0) }
-        }) {
-            return .conflict
-        }
-        // So is a group that it has named at 0 %.
-        let main = self.mine.main
-        if countsGroups, main.share == .none, main.condition.key != self.base.main.condition.key,
-            other.contains(where: { $0.condition.key == main.condition.key })
-        {
-            return .conflict
-        }
         // Both may have replaced a group, each by another one.
         let groups = Set(self.base.serving.map(\.condition.key))
         return mine.compactMap { users, own in
@@ -174,7 +163,7 @@ struct RecipientMerge {
                 side.contents[key].map { content in
                     switch key {
                     case .override(let field, let id), .target(let field, let id):
-                        Grant(users: Self.listing(field, id), serve: content.serve)
+                        Grant(users: [Clause](listing: id, of: field).key, serve: content.serve)
                     case .rule: Grant(users: content.clauses.key, serve: content.serve)
                     }
                 }
@@ -189,7 +178,7 @@ struct RecipientMerge {
     ) -> [Grant] {
         let locks = groups.flag.targeting.overrides.filter(\.isLocked).map {
             Grant(
-                users: Self.listing($0.level.attribute, $0.subject),
+                users: [Clause](listing: $0.subject, of: $0.level.attribute).key,
                 serve: .variation($0.variation)
             )
         }
@@ -197,10 +186,6 @@ struct RecipientMerge {
             + groups.groups.filter { countsGroups && $0.share > .none }.map {
                 Grant(users: $0.condition.key, serve: groups.serve($0.share))
             }
-    }
-
-    private static func listing(_ field: String, _ id: String) -> Set<Clause.Key> {
-        [Clause(attribute: field, .isIn, [.string(id)])].key
     }
 }
 
@@ -212,6 +197,29 @@ extension FlagGroups {
         self.main != other.main || self.others != other.others || self.dormant != other.dormant
             || self.fallbacks != other.fallbacks || self.flag.audience != other.flag.audience
             || self.flag.targeting.weights != other.flag.targeting.weights
+    }
+
+    /// Its rules that are only another form of the groups of another version.
+    fileprivate func rules(replacingGroupsOf other: FlagGroups) -> [Rule] {
+        guard other.flag.targeting.weights.isEmpty else { return [] }
+        let ended = Set(other.serving.filter { $0.share == .all }.map(\.condition.key))
+            .subtracting(self.serving.map(\.condition.key) + other.ownRules.map(\.clauses.key))
+        return self.ownRules.filter {
+            $0.serve == self.serve(.all) && !$0.isMovedList && ended.contains($0.clauses.key)
+        }
+    }
+
+    /// Stores its group at 100 % with the condition of a rule as that rule.
+    fileprivate mutating func replaceGroup(by rule: Rule) {
+        let isReplaced = { (group: UserGroup) in
+            group.share == .all && group.condition.isSame(as: rule.clauses)
+        }
+        guard self.serving.contains(where: isReplaced) else { return }
+        self.others.removeAll(where: isReplaced)
+        if isReplaced(self.main) {
+            self.main = self.others.isEmpty ? UserGroup([], at: .none) : self.others.removeLast()
+        }
+        self.rules.append(OwnRule(rule))
     }
 
     /// Whether it has a new rule that gives the flag to somebody.

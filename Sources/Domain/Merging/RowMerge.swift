@@ -60,9 +60,13 @@ struct RowMerge {
         let added = self.nodes(of: self.mine, in: self.mine.ranking.groups).filter {
             $0.inBase == nil || $0.inTheirs == nil
         }
+        // An override that repeats a target decides in its place.
+        let repeated = Set(self.mine.ranking.rows.filter { $0.form == .copy }.flatMap(\.listings))
         return added.indices.contains { second in
             let stop = added[second]
-            return stop.row.isStop
+            let isHidden =
+                stop.row.form == .target && stop.row.listings.allSatisfy(repeated.contains)
+            return stop.row.isStop && !isHidden
                 && added[..<second].contains {
                     let isUnknown = $0.inTheirs == nil && !knowsTheirs
                     return ($0.inTheirs == nil) != (stop.inTheirs == nil) && $0.row.share > .none
@@ -106,8 +110,15 @@ struct RowMerge {
             let yields = [mine, theirs, base].map {
                 $0?.own?.rule.serve == own.rule.serve ? $0?.own?.yieldsTo ?? [] : []
             }
+            // A side that has changed the share of a group has stated its overlap again.
+            let known = yields[2].filter { condition in
+                zip([self.mine, self.theirs], yields).allSatisfy { side, own in
+                    !own.contains { $0.isSame(as: condition) }
+                        || side.share(ofGroup: condition) == self.base.share(ofGroup: condition)
+                }
+            }
             own.yieldsTo =
-                ListMerge(mine: yields[0], theirs: yields[1], base: yields[2], id: \.key).merged
+                ListMerge(mine: yields[0], theirs: yields[1], base: known, id: \.key).merged
             return RankedRow(own, in: groups)
         }
         let form = (mine?.form == base?.form ? theirs : mine)?.form ?? row.form
@@ -130,10 +141,20 @@ struct RowMerge {
                 && (node.inTheirs != nil || !other.row.goesBefore(node.row))
         }
         if stops(first, second) || stops(second, first) { return stops(second, first) }
-        if first.row.isStop, first.row.form == .target, second.row.goesBefore(first.row) {
-            return true
+        let yields = { (stop: RankedRow, named: RankedRow) in
+            stop.isStop && stop.part == .targets && named.goesBefore(stop)
+        }
+        if yields(first.row, second.row) || yields(second.row, first.row) {
+            return yields(first.row, second.row)
         }
         return second.row.storedRank < first.row.storedRank
+    }
+}
+
+extension RankedElements {
+    fileprivate func share(ofGroup condition: [Clause]) -> RolloutPercentage? {
+        let groups = self.ranking.groups
+        return ([groups.main] + groups.others).first { $0.condition.isSame(as: condition) }?.share
     }
 }
 

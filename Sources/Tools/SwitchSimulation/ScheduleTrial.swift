@@ -27,7 +27,9 @@ struct ScheduleTrial {
             _ = try inTurn.run(self.other.request)
             for (index, command) in self.scheduled.enumerated() {
                 let before = alone.flag
-                try waiting.schedule(command.request, hours: Int64(index + 1))
+                guard try waiting.schedule(command.request, hours: Int64(index + 1)) else {
+                    continue
+                }
                 _ = try [alone.run(command.request), inTurn.run(command.request)]
                 isEdit = isEdit && command.edits(before, to: alone.flag)
             }
@@ -49,6 +51,7 @@ struct ScheduleTrial {
         let (had, own, given, expected, has) = (sets[0], sets[1], sets[2], sets[3], sets[4])
         // The authors of the schedules did not know a new stop, so it also holds for the users whom they name.
         let stopped = self.other.stoppedUsers
+        let known = self.other.listedUsers(stoppedIn: base, among: crowd)
         // A list that has become a rule keeps its place behind a scheduled stop.
         let behind =
             base.targeting.rules.contains(where: \.isMovedList)
@@ -57,12 +60,21 @@ struct ScheduleTrial {
         let least = own.intersection(given).union(gained).intersection(expected)
             .subtracting(stopped.union(behind))
         let unlisted = SwitchLaws(from: theirs, to: theirs, among: crowd).unlisted(
-            self.other.edits(base, to: theirs) ? stopped.subtracting(given) : [],
+            self.other.edits(base, to: theirs) ? stopped.subtracting(given.union(known)) : [],
             against: self.other
         )
         // Users who were named while a stop waited keep the flag.
         let named = self.other.namedUsers.intersection(given)
+        // Two groups have both their shares in either order, unless a wider one has replaced one of them.
+        var last = alone
+        let isApart =
+            self.scheduled.allSatisfy { $0.addsGroup(besides: self.other) }
+            && self.other.request.isOn
+        let added =
+            isApart && (try? last.run(self.other.request)) != nil
+            ? last.flag.map(crowd.holders) : nil
         let most = expected.union(isEdit ? own.intersection(given) : given).union(named)
+            .union(added?.intersection(given) ?? [])
             .subtracting(unlisted)
         let laws = SwitchLaws(from: base, to: merged, among: crowd)
         let fault =
@@ -77,6 +89,21 @@ extension SwitchCommand {
 
     fileprivate var namedUsers: Set<Int> {
         self.request.isOn && !self.request.users.isEmpty ? self.members ?? [] : []
+    }
+
+    /// The users of the IDs that it names, and that a flag's targets have turned off.
+    fileprivate func listedUsers(stoppedIn flag: Flag, among crowd: Crowd) -> Set<Int> {
+        let lists = flag.targeting.targets.filter { !flag.givesFeature(variation: $0.variation) }
+        return Set(
+            lists.flatMap { list in
+                let named = self.ids(of: list.level?.rawValue ?? "").filter(list.values.contains)
+                return named.isEmpty ? [] : crowd.members(list.attribute, in: named)
+            }
+        )
+    }
+
+    fileprivate func addsGroup(besides other: SwitchCommand) -> Bool {
+        self.request.isOn && !self.request.isExclusive && self.members != other.members
     }
 
     /// Whether all that it asks for shows in its change of a flag, which is all that a merge can know.

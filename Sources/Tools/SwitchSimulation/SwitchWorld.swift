@@ -111,11 +111,13 @@ package struct SwitchWorld {
         )
     }
 
-    /// Schedules a request to the switch for some hours later.
-    mutating func schedule(_ request: SwitchFlagRequest, hours: Int64) throws {
+    /// Schedules a request to the switch for some hours later; `false` if it would change nothing.
+    mutating func schedule(_ request: SwitchFlagRequest, hours: Int64) throws -> Bool {
+        let revision = self.store.applied
         var later = request
         later.terms.at = "\(hours)h"
         _ = try self.run(later, at: Self.now.advanced(by: hours * 3_600_000))
+        return self.store.applied > revision
     }
 
     /// The flag after its schedules; `nil` if a change has stopped one.
@@ -150,7 +152,7 @@ package struct SwitchWorld {
             home: Self.place.environment,
             source: draft.source
         )
-        set.at = time
+        (set.at, set.isMergeable) = (time, draft.isMergeable)
         if !draft.writes.isEmpty {
             try self.apply([.tenancy(TenancyCommand(kind: .submitChanges(set)))])
         }

@@ -4,58 +4,49 @@ import VirtualCluster
 
 /// The groups and lists of the switch, under the commands that follow it in a launch.
 struct LaunchTests {
-    private let admin: User
-    private static let promote = "flag promote pay --from staging --to production"
+    let admin: User
+    static let promote = "flag promote pay --from staging --to production"
+
+    /// Groups without a common user, each with one of its users.
+    static let pilots = [
+        ("--company bank", "--company bank"), ("--company shop", "--company shop"),
+        ("--plan A", "--plan A"), ("--if os=ios", "--attribute os=ios"), ("--role QA", "--role QA"),
+    ]
 
     init() throws {
         self.admin = try Acme.startWithStaging()
         try self.admin.run("flag create pay --all-environments")
     }
 
-    private func run(_ commands: String...) throws {
+    func run(_ commands: String...) throws {
         for command in commands { try self.admin.run(command) }
     }
 
-    private func served(_ users: String...) throws -> [Bool] {
+    func served(_ users: String...) throws -> [Bool] {
         try users.map { try self.admin.run("evaluate pay --user u \($0)")["value"] == true }
     }
 
-    @Test(arguments: [
-        ("flag on pay --company bank,shop", "--company bank"),
-        ("flag update pay --add-rule os=ios --add-rule company=shop", "--if os=ios"),
-    ])
-    func aPromotionRaisesNoGroupOfTheTarget(source: String, group: String) throws {
-        try self.run("\(source) -e staging", "flag on pay 0.001% \(group)", Self.promote)
+    @Test(arguments: [[], ["flag off pay --role GUEST"]])
+    func aCompanyIsRemovedFromTheTargets(commands: [String]) throws {
+        for command in ["flag on pay --company bank,shop"] + commands { try self.run(command) }
         #expect(
-            try self.served("--company bank --attribute os=ios", "--company shop") == [false, true]
+            try self.admin.refusal("flag update pay --remove-target farm").contains("bank, shop")
         )
-        #expect(try self.admin.run(Self.promote)["state"] == "unchanged")
-        try self.run("\(Self.promote) --include rollout")
-        #expect(try self.served("--company bank --attribute os=ios") == [true])
+        try self.run("flag update pay --remove-target bank")
+        #expect(try self.served("--company bank", "--company shop") == [false, true])
     }
 
-    @Test(arguments: [
-        ("flag on pay --company bank", "0% --company bank"),
-        ("flag update pay --add-rule plan=A", "0.001% --plan A --company bank"),
-    ])
-    func neitherAShareOfZeroNorAWiderRuleIsAWayAround(source: String, share: String) throws {
-        try self.run("\(source) -e staging", "flag on pay \(share)")
-        for _ in 1...2 {
-            #expect(
-                try self.admin.command(Self.promote).error.contains("keeps its own percentages")
-            )
-            #expect(try self.served("--company bank --plan A") == [false])
-        }
-    }
-
-    @Test func aCompanyThatIsFinishedInTheSourceKeepsItsShareInTheTarget() throws {
+    @Test func scheduledTargetsReplaceACompanyBehindAnException() throws {
         try self.run(
-            "flag on pay 50% --company bank -e staging",
-            "flag on pay 0.001% --company bank",
-            "flag on pay --company bank -e staging",
-            Self.promote
+            "flag on pay --company bank",
+            "flag off pay --role GUEST",
+            "flag update pay --target on=ana --at 1h",
+            "flag create new --at 1h",
+            "flag update new --target on=ana --at 2h"
         )
+        self.admin.cluster.skip(.seconds(7_201))
         #expect(try self.served("--company bank") == [false])
+        #expect(try self.admin.flag("new")["targets"].array.count == 1)
     }
 
     @Test func aPilotLeavesTheGroupsThatWaitAtZero() throws {
@@ -77,13 +68,86 @@ struct LaunchTests {
         #expect(try self.served("--company bank", "--attribute os=ios") == [false, true])
     }
 
-    @Test func anUndoThatTakesNobodyAwaySaysAlso() throws {
+    @Test(arguments: ["0%", "100%"])
+    func aShareBesideAUserDoesNotChangeEverybody(share: String) throws {
+        #expect(try self.admin.refusal("flag on pay \(share) --user ana").contains("no percentage"))
+    }
+
+    @Test func aNegatedConditionTakesNamesToo() throws {
+        try self.run("company put c1 --name Bank", "flag on pay")
+        try self.admin.run("flag off pay --if", "company != Bank")
+        #expect(try self.served("--company c1", "--company c2") == [true, false])
+    }
+
+    @Test func aShareOfACompanyNamesTheExceptionOfItsPlan() throws {
         try self.run(
-            "flag on pay 10% --everybody",
-            "flag on pay --plan A",
-            "flag on pay 0% --plan A"
+            "plan put GOLD",
+            "company put c1 --plan GOLD",
+            "flag on pay --user ana",
+            "flag off pay --plan GOLD"
         )
-        let summary = try self.admin.run("undo")["summary"].string
-        #expect(summary.contains("also on") && !summary.contains("was:"), "\(summary)")
+        #expect(try self.admin.command("flag on pay 99% --company c1").error.contains("GOLD"))
+    }
+
+    @Test func aWiderGroupNamesThePilotThatItReplaces() throws {
+        try self.run("flag on pay --plan A")
+        #expect(
+            try self.admin.run("flag on pay --everybody")["summary"].string.hasSuffix(
+                "(was: users where plan in A)"
+            )
+        )
+    }
+
+    @Test(arguments: [("--company bank", "--target on=ana"), ("--role GUEST", "--rule os=ios")])
+    func aReplacedListNamesTheExceptionThatItEnds(who: String, list: String) throws {
+        try self.run("flag on pay", "flag off pay \(who)")
+        #expect(
+            try !self.admin.command("flag update pay --add-target on=eva").error.contains("ends")
+        )
+        #expect(
+            try self.admin.command("flag update pay \(list)").error.contains("ends the exception")
+        )
+    }
+
+    @Test func theSentenceSaysWhetherAUserPassesAnException() throws {
+        try self.run(
+            "flag on pay 10%",
+            "flag on pay --user ana",
+            "flag off pay --company bank",
+            "flag off pay"
+        )
+        #expect(
+            try self.admin.run("flag on pay")["summary"].string.contains(
+                "except company bank; always user ana"
+            )
+        )
+    }
+
+    @Test(arguments: ["flag update pay --add-rule os=ios", "flag rollout pay 100"])
+    func aScheduledPilotTurnsOnNobodyWhoWasAddedMeanwhile(edit: String) throws {
+        try self.run("flag on pay --company bank --at 1h")
+        #expect(try self.admin.command(edit).error.contains("this stops"))
+        self.admin.cluster.skip(.seconds(3_601))
+        #expect(try self.served("--attribute os=ios") == [false])
+    }
+
+    @Test func aWaitingSwitchNamesTheExceptionThatCameLater() throws {
+        try self.run("flag on pay --user eva")
+        let id = try self.admin.run("flag on pay --user ana --at 1h")["id"]
+        try self.run("flag off pay --company bank")
+        #expect(
+            try self.admin.command("schedule show \(id)").output.contains(
+                "will stay off for company bank"
+            )
+        )
+    }
+
+    @Test(arguments: ["--plan A --only", "--everybody --only", "20% --plan B"])
+    func aDryRunHasTheChangesOfTheCommand(who: String) throws {
+        try self.run("flag on pay 20% --plan B", "flag off pay --plan B", "flag on pay --user ana")
+        let digest = try self.admin.run("flag on pay \(who) --dry-run")["digest"]
+        #expect(
+            try digest != .null && self.admin.run("flag on pay \(who) --yes")["digest"] == digest
+        )
     }
 }

@@ -129,9 +129,7 @@ struct MergeTests {
         try self.run("undo")
         let first = try self.admin.run(edits[0])
         try self.run(edits[1], "undo \(first["id"] == .null ? first["revision"] : first["id"])")
-        // The later override has repeated the exception as an override, and an undo ends no later stop.
-        let staysOff = pair == 6 && isReversed
-        #expect(try self.served(users) == (staysOff ? [true, false] : expected), "\(edits)")
+        #expect(try self.served(users) == expected, "\(edits)")
     }
 
     @Test(arguments: [
@@ -151,6 +149,52 @@ struct MergeTests {
         self.admin.cluster.skip(.seconds(3_601))
         let sets = try self.admin.run("schedule list --finished")["change_sets"]
         #expect(sets.each("state").array.contains("failed"), "\(sets)")
+    }
+
+    @Test(arguments: [
+        ["flag on new --plan A --only", "flag on new --role QA"],
+        ["flag on new 20% --plan A", "flag on new 30% --plan A"],
+        ["flag off new --user ana,eva", "flag on new --user ana"],
+    ])
+    func aScheduleStopsIfItsChangesDoNotShowWhatWasAsked(edits: [String]) throws {
+        try self.run(
+            "flag create new",
+            "flag on new 20% --plan A",
+            "flag off new --user ana",
+            "\(edits[0]) --at 1h",
+            "flag off new --company bank"
+        )
+        #expect(try self.waitingConflicts() == [false])
+        #expect(try self.admin.command(edits[1]).error.contains("this stops"))
+    }
+
+    @Test func aScheduledShareOfACompanyOutlastsAnotherCompanyAndAMove() throws {
+        let id = try self.admin.run("flag on pay 0.001% --company old --at 2h")["id"]
+        try self.admin.cluster.restart()
+        try self.run("schedule move \(id) --at 1h", "flag on pay --company new")
+        self.admin.cluster.skip(.seconds(3_601))
+        #expect(try self.served(["--company old", "--company new"]) == [false, true])
+    }
+
+    @Test func aScheduleThatChangesNothingSaysThatItIsNone() throws {
+        try self.run("flag off pay --company a")
+        #expect(
+            try self.admin.command("flag off pay --company a --at 1h").error.contains(
+                "nothing is scheduled"
+            )
+        )
+        #expect(try self.waitingConflicts().isEmpty)
+    }
+
+    @Test(arguments: Self.pairs.indices, [false, true])
+    func twoSchedulesForOneTimeAreBothKeptAndRepeatedOnce(pair: Int, isReversed: Bool) throws {
+        // An override that follows the exception of a role goes before it, as an immediate one does.
+        for edit in Self.edits(pair, isReversed && pair != 7) {
+            try self.run("\(edit) --at 1h", "\(edit) --at 1h")
+        }
+        #expect(try self.waitingConflicts() == [false, false])
+        self.admin.cluster.skip(.seconds(3_601))
+        try self.expectBoth(pair)
     }
 
     @Test func schedulesThatBuildOnEachOtherAllKeepAnEdit() throws {

@@ -196,14 +196,6 @@ struct RankingTests {
         )
     }
 
-    @Test func theUndoOfTheFirstGroupEndsNoOther() throws {
-        try self.run("create new")
-        let first = try self.admin.run("flag on new 10% --plan A")["id"]
-        try self.run("on new --company bank")
-        #expect(try self.admin.refusal("undo \(first)").contains("nothing was"))
-        #expect(try self.served("--company bank", of: "new") == [true])
-    }
-
     @Test(arguments: [
         ["off pay --role GUEST --at 1h", "on pay --company bank"],
         ["on pay --company bank --at 1h", "off pay --plan A"],

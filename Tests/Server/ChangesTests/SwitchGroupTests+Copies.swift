@@ -148,7 +148,7 @@ extension SwitchGroupTests {
     @Test func aPromotionDuringARollbackLeavesTheShareToComeBack() throws {
         let commands = [
             "flag on pay", "flag emergency-rollback pay --reason x",
-            "flag on pay 100% --user eva -e staging",
+            "flag on pay -e staging", "flag on pay --user eva -e staging",
             "PROMOTE", "flag on pay --after-rollback",
         ]
         #expect(try self.served(after: commands, [""]) == [true])

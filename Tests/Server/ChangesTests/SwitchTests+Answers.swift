@@ -58,7 +58,7 @@ extension SwitchTests {
         let answer = try self.admin.command("flag on dark --user ana")
         #expect(
             answer.error.contains(
-                "earlier groups of flag dark: 25 % of users where plan in PREMIUM"
+                "earlier percentages of flag dark: 25 % of users where plan in PREMIUM"
             )
         )
         try self.run("off dark")

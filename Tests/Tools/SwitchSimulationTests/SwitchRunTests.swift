@@ -17,6 +17,8 @@ struct SwitchRunTests {
         ]
         let rareSchedules = [
             3_514, 4_220, 10_647, 12_176, 16_415, 75_154, 75_606, 75_612, 75_666, 75_693,
+            21_630, 23_593, 23_719, 28_811, 46_434, 53_916, 66_098, 70_846, 76_914, 77_237, 80_057,
+            80_061, 84_781, 90_585, 93_804, 93_970,
         ]
         let seeds =
             Array(1...TestSize.count(3_000, small: 60)) + rareForms + rarePromotions + rareSchedules

@@ -27,23 +27,28 @@ struct RecipientGroups {
             taking[index].group.share = RolloutPercentage(thousandths: rest) ?? .all
         }
         if base.isEmpty, giving.isEmpty { taking = [] }
-        let listed = lists.filter { !$0.isException }.map { $0.phrase(names: names) }
-        let ahead = lists.enumerated().filter { index, row in
-            !row.isException && (isForAll || row.givesToPlans)
-                && lists[index...].contains {
-                    $0.isException
-                        && $0.group.condition.listedField != row.group.condition.listedField
-                }
+        // A list and an exception of different fields can have common users, for whom the first decides.
+        let opposes = { (row: RecipientRow, others: ArraySlice<RecipientRow>) in
+            others.contains {
+                $0.isException != row.isException
+                    && $0.group.condition.listedField != row.group.condition.listedField
+            }
         }
-        self.exempt = taking.isEmpty ? ahead.map { $1.phrase(names: names) } : listed
+        let listed = lists.indices.filter { !lists[$0].isException }
+        var exempt = listed.filter { !taking.isEmpty || opposes(lists[$0], lists[$0...]) }
+        var excepted = lists.indices.filter { lists[$0].isException }
+        if base.isEmpty, giving.isEmpty, !isForAll, !exempt.isEmpty {
+            (exempt, excepted) = ([], excepted.filter { opposes(lists[$0], lists[$0...]) })
+        }
+        let phrases = lists.map { $0.phrase(names: names) }
+        self.exempt = exempt.map { phrases[$0] }
         self.granted =
             isForAll
             ? [.everybodyGets]
-            : base.map { $0.phrase(names: names) } + (taking.isEmpty ? listed : [])
+            : base.map { $0.phrase(names: names) }
+                + listed.filter { !exempt.contains($0) }.map { phrases[$0] }
                 + Self.counting(giving, names)
-        self.excepted =
-            lists.filter(\.isException).map { $0.phrase(names: names) }
-            + Self.counting(taking, names)
+        self.excepted = excepted.map { phrases[$0] } + Self.counting(taking, names)
     }
 
     private static func counting(_ rules: [RecipientRow], _ names: Recipients.Naming) -> [Phrase] {

@@ -84,7 +84,7 @@ extension FlagStore {
         (stored.set.at, answer) = (submission.at, stored.set.id)
         stored.set.sourceName = submission.sourceName
         if stamp.isProposal || submission.at != nil {
-            stored.set.home = submission.home
+            (stored.set.home, stored.set.isMergeable) = (submission.home, submission.isMergeable)
             stored.set.state = stamp.isProposal ? .proposed : .scheduled
             answer = self.waitingSet(equalTo: stored) ?? answer
         }
@@ -303,7 +303,7 @@ extension FlagStore {
         self.changeSets.unfinished(of: new.set.organization).filter { old in
             old.set.state == new.set.state && old.set.conflict == nil
                 && (old.set.author == new.set.author || !new.set.sourceName.isEmpty)
-                && old.set.at == new.set.at
+                && old.set.at == new.set.at && old.set.isMergeable == new.set.isMergeable
                 && old.set.sourceName == new.set.sourceName
                 && old.set.counts == new.set.counts && self.canStandIn(Mandate(of: old.set))
                 && old.parts.elementsEqual(new.parts) { $0.command == $1.command }

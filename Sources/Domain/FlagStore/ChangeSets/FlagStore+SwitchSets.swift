@@ -81,6 +81,8 @@ extension StoredChangeSet {
 extension ChangeSet {
     /// The source of the sets that turn a flag on or off.
     package static let switchSource = "switch"
+    /// The source of promotions.
+    package static let promotionSource = "promote"
 
     var isSwitch: Bool { self.source == Self.switchSource }
 

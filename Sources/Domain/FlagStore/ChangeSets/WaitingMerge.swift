@@ -48,7 +48,7 @@ struct WaitingMerge {
                 object.kind == .flag
                 ? self.flagParts(parts, of: set, after: changes, despite: found, isEdit: isEdit)
                 : isEdit ? self.segmentParts(parts, of: set, after: changes) : nil
-            if let new {
+            if let new, self.keepsMeaning(new, of: set, claims.objects[object], after: changes) {
                 merged[object] = new
             } else {
                 conflicts += found.isEmpty ? [changes.conflict] : found
@@ -107,12 +107,6 @@ struct WaitingMerge {
         guard found.isEmpty || self.maySettle(found, with: rows, leadingTo: mine, of: set) else {
             return nil
         }
-        // Only `--only` turns a flag on and ends other users, so it must not keep new ones.
-        if set.isSwitch, stated.contains(.enabled), theirs.hasRecipients(beyond: base),
-            base.hasRecipients(beyond: base.with(mine))
-        {
-            return nil
-        }
         let merge = FlagMerge(
             mine: mine,
             theirs: theirs,
@@ -122,7 +116,12 @@ struct WaitingMerge {
         guard merge.conflicts.isEmpty, merge.repetitions.isSubset(of: [.enabled, .status]),
             merge.repetitions.isEmpty || merge.merged != theirs.definition
         else { return nil }
-        guard theirs.stating(parts, of: set).definition != merge.merged else { return parts }
+        // The removal of an override fails if they have moved it.
+        if !stated.contains(.overrides) || theirs.targeting.overrides == base.targeting.overrides,
+            theirs.stating(parts, of: set).definition == merge.merged
+        {
+            return parts
+        }
         let new = theirs.parts(
             leadingTo: merge.merged,
             replacing: parts,
@@ -130,6 +129,37 @@ struct WaitingMerge {
             in: last.environment
         )
         return !new.isEmpty && theirs.stating(new, of: set).definition == merge.merged ? new : nil
+    }
+
+    /// Whether the merged parts of a set still do what was asked, if that was more than its difference shows.
+    private mutating func keepsMeaning(
+        _ parts: [ChangePart],
+        of set: ChangeSet,
+        _ claim: Claims.Claim?,
+        after changes: [Alteration]
+    ) -> Bool {
+        guard set.isSwitch || set.source == ChangeSet.promotionSource,
+            claim?.stated.isDisjoint(with: FlagPatch.lists) == false,
+            let before = changes.first?.row?.before, let after = changes.last?.row?.after,
+            !after.definition.changes(since: before.definition).isDisjoint(
+                with: FlagMerge.recipientFields
+            )
+        else { return true }
+        let result = after.stating(parts, of: set)
+        let turnsOn =
+            result.isServing
+            && !self.steps(before: set, of: changes[0].object)
+                .reduce(after) { $0.stating($1.new, of: $1.set) }.isServing
+        guard !set.isMergeable || turnsOn else { return true }
+        guard self.budget.spend(on: after) else { return false }
+        let (old, new) = (FlagShares(before), FlagShares(after))
+        guard !set.isSwitch else {
+            // It must not turn the flag on for users whom it has not named.
+            return set.isMergeable ? !new.exceeds(old) : new.onlyStops(since: old)
+        }
+        // A promotion raises no share of its target, and gives none to other users.
+        return result.yielding(to: new.lowered(since: old), of: new).targeting == result.targeting
+            && (after.rollout <= before.rollout || result.hasOnlyShares(of: [after]))
     }
 
     /// Whether a merge may settle the conflicts by field; it cannot see a value that a set states without changing it.

@@ -332,6 +332,7 @@ extension ChangeSubmission {
         level = Swift.max(level, self.portion.formatLevel)
         if self.replaces != .zero { level = Swift.max(level, 4) }
         if !self.sourceName.isEmpty { level = Swift.max(level, 4) }
+        if self.isMergeable { level = Swift.max(level, 5) }
         return level
     }
 }

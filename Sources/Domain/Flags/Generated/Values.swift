@@ -1922,6 +1922,8 @@ package struct ChangeSubmission: Hashable, Sendable {
     package var replaces: Revision
     /// As in `ChangeSet`.
     package var sourceName: String
+    /// As in `ChangeSet`.
+    package var isMergeable: Bool
 
     package init(
         organization: String,
@@ -1931,7 +1933,8 @@ package struct ChangeSubmission: Hashable, Sendable {
         source: String = "",
         undoes: Revision = .zero,
         replaces: Revision = .zero,
-        sourceName: String = ""
+        sourceName: String = "",
+        isMergeable: Bool = false
     ) {
         self.organization = organization
         self.portion = portion
@@ -1941,6 +1944,7 @@ package struct ChangeSubmission: Hashable, Sendable {
         self.undoes = undoes
         self.replaces = replaces
         self.sourceName = sourceName
+        self.isMergeable = isMergeable
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -1949,6 +1953,7 @@ package struct ChangeSubmission: Hashable, Sendable {
             && lhs.home.isSame(as: rhs.home) && lhs.at == rhs.at
             && lhs.source.isSame(as: rhs.source) && lhs.undoes == rhs.undoes
             && lhs.replaces == rhs.replaces && lhs.sourceName.isSame(as: rhs.sourceName)
+            && lhs.isMergeable == rhs.isMergeable
     }
 }
 
@@ -2013,6 +2018,9 @@ package struct ChangeSet: Hashable, Sendable {
     /// If it has taken over or moved a schedule, the time at which those changes were first
     /// submitted.
     package var firstCreatedAt: Timestamp?
+    /// For a waiting set of the switch: whether its changes show all that was asked, so that
+    /// other edits can be merged into it.
+    package var isMergeable: Bool
 
     package init(
         id: Revision,
@@ -2039,7 +2047,8 @@ package struct ChangeSet: Hashable, Sendable {
         isApproved: Bool = false,
         approvals: [ChangeApproval] = [],
         sourceName: String = "",
-        firstCreatedAt: Timestamp? = nil
+        firstCreatedAt: Timestamp? = nil,
+        isMergeable: Bool = false
     ) {
         self.id = id
         self.organization = organization
@@ -2066,6 +2075,7 @@ package struct ChangeSet: Hashable, Sendable {
         self.approvals = approvals
         self.sourceName = sourceName
         self.firstCreatedAt = firstCreatedAt
+        self.isMergeable = isMergeable
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -2081,14 +2091,14 @@ package struct ChangeSet: Hashable, Sendable {
             && lhs.revision == rhs.revision && lhs.undoes == rhs.undoes
             && lhs.home.isSame(as: rhs.home) && lhs.isApproved == rhs.isApproved
             && lhs.approvals == rhs.approvals && lhs.sourceName.isSame(as: rhs.sourceName)
-            && lhs.firstCreatedAt == rhs.firstCreatedAt
+            && lhs.firstCreatedAt == rhs.firstCreatedAt && lhs.isMergeable == rhs.isMergeable
     }
 }
 
 extension ChangeSet: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 25 + self.organization.packedBytesMax + self.source.packedBytesMax
+        fieldBytesMax * 26 + self.organization.packedBytesMax + self.source.packedBytesMax
             + self.reason.packedBytesMax + self.author.packedBytesMax
             + self.authorToken.packedBytesMax + self.environments.packedBytesMax
             + self.flags.packedBytesMax + self.counts.packedBytesMax + self.conflict.packedBytesMax
@@ -2103,13 +2113,14 @@ extension ChangeSet: Documented {
         "id", "organization", "state", "source", "reason", "author", "author_token", "created_at",
         "at", "environments", "flags", "counts", "bytes", "conflict", "problem", "first_revision",
         "finished_at", "finished_by", "revision", "undoes", "home", "approved", "approvals",
-        "source_name", "first_created_at",
+        "source_name", "first_created_at", "mergeable",
     ]
 
     /// An object of `id`, `organization`, `state`, `source`, `reason`, `author`,
     /// `author_token`, `created_at`, `at`, `environments`, `flags`, `counts`, `bytes`,
     /// `conflict`, `problem`, `first_revision`, `finished_at`, `finished_by`, `revision`,
-    /// `undoes`, `home`, `approved`, `approvals`, `source_name`, `first_created_at`.
+    /// `undoes`, `home`, `approved`, `approvals`, `source_name`, `first_created_at`,
+    /// `mergeable`.
     package var document: Value {
         .document([
             "id": .whole(self.id.rawValue), "organization": .string(self.organization),
@@ -2125,6 +2136,7 @@ extension ChangeSet: Documented {
             "home": .text(self.home), "approved": .ifTrue(self.isApproved),
             "approvals": .documents(self.approvals), "source_name": .text(self.sourceName),
             "first_created_at": .moment(self.firstCreatedAt),
+            "mergeable": .ifTrue(self.isMergeable),
         ])
     }
 
@@ -2160,7 +2172,8 @@ extension ChangeSet: Documented {
             isApproved: try reader.bool("approved", default: false),
             approvals: try reader.items("approvals"),
             sourceName: try reader.text("source_name", default: ""),
-            firstCreatedAt: try reader.momentIfAny("first_created_at")
+            firstCreatedAt: try reader.momentIfAny("first_created_at"),
+            isMergeable: try reader.bool("mergeable", default: false)
         )
     }
 }

@@ -46,6 +46,7 @@ extension ChangeSet: WireStruct {
         message.approvals = arena.messages(self.approvals)
         message.source_name = arena.bytes(self.sourceName)
         message.first_created_at_ms = self.firstCreatedAt?.milliseconds ?? 0
+        message.mergeable = self.isMergeable ? 1 : 0
     }
 
     package init(_ message: UnsafePointer<Bandera__Flags__V1__ChangeSet>) throws(WireError) {
@@ -88,7 +89,8 @@ extension ChangeSet: WireStruct {
             ),
             sourceName: try raw.source_name.identifier("source name"),
             firstCreatedAt: raw.first_created_at_ms == 0
-                ? nil : Timestamp(milliseconds: raw.first_created_at_ms)
+                ? nil : Timestamp(milliseconds: raw.first_created_at_ms),
+            isMergeable: raw.mergeable != 0
         )
     }
 }

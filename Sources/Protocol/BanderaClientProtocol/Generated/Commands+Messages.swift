@@ -753,6 +753,7 @@ extension ChangeSubmission: WireStruct {
         message.undoes = self.undoes.rawValue
         message.replaces = self.replaces.rawValue
         message.source_name = arena.bytes(self.sourceName)
+        message.mergeable = self.isMergeable ? 1 : 0
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__ChangeSubmission>) throws(WireError) {
@@ -766,7 +767,8 @@ extension ChangeSubmission: WireStruct {
             source: try raw.source.identifier("source"),
             undoes: Revision(raw.undoes),
             replaces: Revision(raw.replaces),
-            sourceName: try raw.source_name.identifier("source name")
+            sourceName: try raw.source_name.identifier("source name"),
+            isMergeable: raw.mergeable != 0
         )
     }
 }

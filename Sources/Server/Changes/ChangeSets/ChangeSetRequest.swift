@@ -49,11 +49,28 @@ extension ChangeSetRequest {
     /// Drafts and plans the changes.
     package func plan(in context: PlanningContext) throws(Status) -> ChangePlan {
         try ChangePlan(
-            self.draft(in: context),
+            self.draftOnce(in: context),
             of: self.organization,
             self.terms(in: context.store),
             in: context
         )
+    }
+
+    /// The changes; a request that repeats the caller's last schedule does not build on that.
+    private func draftOnce(in context: PlanningContext) throws(Status) -> ChangeDraft {
+        let owner = self.organization
+        if let time = try? ScheduledTime(self.terms.at, of: owner, in: context),
+            let last = context.store.schedules(of: owner, until: time.time).last(where: {
+                !$0.set.source.isEmpty && time.mayRepeat($0.set, by: context.caller)
+            }),
+            let draft = try? self.draft(
+                in: context.with(context.store.without(last.set.id, of: owner))
+            ),
+            last.has(draft.writes.combiningOverrides().map(\.write.part))
+        {
+            return draft
+        }
+        return try self.draft(in: context)
     }
 
     package func prepare(in context: ServiceContext) async throws(Status) -> Preparation {
@@ -120,6 +137,8 @@ package struct ChangeDraft: Sendable {
     package var undoes = Revision.zero
     /// As in `ChangeSet`.
     package var sourceName = ""
+    /// As in `ChangeSet`; never set below format level 5.
+    package var isMergeable = false
     /// The proposal or schedule that the set replaces; needs format level 4.
     package var replaces = Revision.zero
     /// Whether it only takes a feature from users; the rule that says so counts as no growth.

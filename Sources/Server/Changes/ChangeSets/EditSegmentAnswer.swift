@@ -23,11 +23,7 @@ extension EditSegmentRequest: ChangeSetRequest {
                 by: known?.updatedBy ?? ""
             )
         }
-        let context = try present.anticipating(
-            self.terms,
-            of: self.organization,
-            source: Self.source
-        )
+        let context = try present.anticipating(self.terms, of: self.organization)
         let lookup = { context.store.segment(place, $0) }
         let known = lookup(self.key)?.definition.joined(lookup)
         guard known != nil || !self.isRemoval else {

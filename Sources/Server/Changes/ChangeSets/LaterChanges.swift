@@ -22,28 +22,42 @@ struct LaterChanges {
         (self.change, self.ledger) = (change, ledger)
     }
 
-    /// Refuses to end the groups that were added to the first one.
-    mutating func checkAddedGroups(undoing earlier: Flag, _ later: Flag) throws(Status) {
+    /// Whether the change has turned the flag on for a first group, and others were added since.
+    private mutating func hasAddedGroups(
+        undoing earlier: Flag,
+        _ later: Flag
+    ) throws(Status) -> Bool {
         let changed = later.definition.changes(since: earlier.definition)
         guard !earlier.isServing, later.isServing, self.present.isServing,
             !changed.isDisjoint(with: Flag.conditionFields.union([.rollout, .targets]))
-        else { return }
-        let then = try self.flagAfterChange()
-        guard !self.present.recipientRows.groups(lackingIn: then).isEmpty else { return }
-        let fields = self.present.definition.changes(since: then.definition)
-        try self.change.checkUnchanged(fields.inOrder.map(\.rawValue))
+        else { return false }
+        return FlagShares(self.present).exceeds(FlagShares(try self.flagAfterChange()))
     }
 
-    /// Refuses a larger share for other users.
-    mutating func checkShares(undoing earlier: Flag, _ later: Flag) throws(Status) {
-        guard earlier.rollout > later.rollout else { return }
-        let changed = later.definition.changes(since: earlier.definition)
-        let then = try self.flagAfterChange()
-        guard FlagGroups(then).groups != FlagGroups(self.present).groups else { return }
-        let since = self.present.definition.changes(since: then.definition).inOrder.filter {
-            Flag.conditionFields.union([.rollout]).contains($0) && !changed.contains($0)
+    /// A version that was off as one that is on for nobody, so that later groups keep the flag.
+    private func staying(
+        on earlier: FlagDefinition,
+        since later: FlagDefinition
+    ) throws(Status) -> FlagDefinition {
+        var flag = self.present.with(earlier).withoutGroups(everything: false)
+        (flag.enabled, flag.status) = (later.enabled, later.status)
+        // Its lists and rules would come on.
+        if flag.isForAnybody {
+            let fields = self.present.definition.changes(since: later)
+            try self.change.checkUnchanged(fields.inOrder.map(\.rawValue))
         }
-        try self.change.checkUnchanged(since.map(\.rawValue))
+        return flag.definition
+    }
+
+    /// Refuses a result that pairs the share of one version with the users of the other.
+    private mutating func checkShares(of result: Flag, undoing earlier: Flag) throws(Status) {
+        // The shares of a flag that was off were served to nobody.
+        let versions =
+            earlier.isServing || !self.present.isServing ? [earlier, self.present] : [self.present]
+        guard self.isChanged, !result.hasOnlyShares(of: versions) else { return }
+        let since = self.present.definition.changes(since: try self.flagAfterChange().definition)
+        let fields = Flag.conditionFields.union([.rollout, .enabled, .status])
+        try self.change.checkUnchanged(since.inOrder.filter(fields.contains).map(\.rawValue))
     }
 
     /// The present flag without the change; refuses if somebody has changed one of its elements again.
@@ -60,6 +74,9 @@ struct LaterChanges {
             mine = base
             for field in changed.inOrder { mine.take(field, from: earlier.definition) }
         }
+        if try self.hasAddedGroups(undoing: earlier, later) {
+            mine = try self.staying(on: mine, since: base)
+        }
         let merge = FlagMerge(
             mine: mine,
             theirs: self.present,
@@ -67,6 +84,7 @@ struct LaterChanges {
             addsGroups: self.change.isSwitch
         )
         try self.change.checkUnchanged(merge.conflicts.inOrder.map(\.rawValue))
+        try self.checkShares(of: self.present.with(merge.merged), undoing: self.present.with(mine))
         return merge.merged
     }
 
@@ -77,19 +95,30 @@ struct LaterChanges {
         var search = StopSearch(from: self.present, to: wanted) {
             $0.revision > last && $0.source != UndoRequest.source
         }
-        try Status.reading { () throws(LedgerError) in
-            try self.ledger.visitRows(
-                of: search == nil ? [] : [(self.change.object, self.present.revision)],
-                in: self.environment.organization,
-                limit: ChangeLimits.objectHistoryRowsMax
-            ) { _, row in
-                search?.take(row)
-                return row.revision > last && search?.isOpen == true
-            }
+        guard search != nil else { return }
+        try self.ledger.visitRows(of: self.present, in: self.environment) { row in
+            search?.take(row)
+            return row.revision > last && search?.isOpen == true
         }
         if let revision = search?.found.values.map(\.revision).max() {
             throw self.change.refusal(.undoTurnedOffAgain, revision)
         }
+    }
+
+    /// A result without the overrides that later changes have written to repeat a target which it ends.
+    mutating func withoutRepeats(_ wanted: FlagDefinition) throws(Status) -> FlagDefinition {
+        guard self.isChanged, !wanted.targeting.overrides.isEmpty else { return wanted }
+        let listings = { (flag: Flag, forms: [RankedRow.Form]) in
+            Set(FlagRanking(flag).rows.filter { forms.contains($0.form) }.flatMap(\.listings))
+        }
+        let ended = listings(self.present, [.copy])
+            .intersection(listings(self.present.with(wanted), [.override]))
+            .subtracting(listings(try self.flagAfterChange(), [.override, .copy]))
+        var result = wanted
+        result.targeting.overrides.removeAll {
+            ended.contains([$0.level.attribute, $0.subject, $0.variation])
+        }
+        return result
     }
 
     private var isChanged: Bool { self.present.revision > self.change.revisions.upperBound }

@@ -36,7 +36,8 @@ package struct PreparedChangeSet: Sendable {
             source: plan.source,
             undoes: plan.undoes,
             replaces: plan.replaces,
-            sourceName: plan.sourceName
+            sourceName: plan.sourceName,
+            isMergeable: plan.isMergeable
         )
         self.answer = ChangeResponse(plan, terms)
         let packed = self.cut(plan.parts)

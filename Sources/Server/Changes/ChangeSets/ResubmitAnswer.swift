@@ -36,6 +36,7 @@ extension ResubmitRequest: ChangeSetRequest {
             isOutdated = stored.set.conflict != nil
             draft.source = stored.set.source
             draft.sourceName = stored.set.sourceName
+            draft.isMergeable = stored.set.isMergeable
             draft.undoes = stored.set.undoes
             if stored.set.isApproved { draft.warnings = [.approvalEnds(self.id)] }
         } else if let proposal = store.storedProposal(self.id, of: self.organization),

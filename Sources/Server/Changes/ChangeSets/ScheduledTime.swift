@@ -49,15 +49,8 @@ struct ScheduledTime {
         of organization: String,
         in context: PlanningContext
     ) -> Outlook {
-        let earlier = context.store.schedules(of: organization, until: self.time).filter { stored in
-            !self.mayRepeat(stored.set, by: context.caller)
-                || !stored.parts.elementsEqual(parts) { old, new in
-                    // The plan completes the definition of a new flag.
-                    guard case .createFlag = old.command, case .createFlag = new.command else {
-                        return old.command == new.command
-                    }
-                    return old.object == new.object
-                }
+        let earlier = context.store.schedules(of: organization, until: self.time).filter {
+            !self.mayRepeat($0.set, by: context.caller) || !$0.has(parts)
         }
         return Outlook(context.store, after: earlier, for: parts.filter(\.isAllowed))
     }
@@ -77,6 +70,19 @@ struct ScheduledTime {
             return stored.parts.elementsEqual(parts) { $0.command == $1.command }
         }
         return earlier?.at ?? self.time
+    }
+}
+
+extension StoredChangeSet {
+    /// Whether it was made from some parts.
+    func has(_ parts: [ChangePart]) -> Bool {
+        self.parts.elementsEqual(parts) { old, new in
+            // The plan completes the definition of a new flag.
+            guard case .createFlag = old.command, case .createFlag = new.command else {
+                return old.command == new.command
+            }
+            return old.object == new.object
+        }
     }
 }
 

@@ -161,11 +161,10 @@ struct Undoing {
             try self.addGuardrails(ofRelease: id, change, in: environment)
         }
         var since = LaterChanges(to: present, in: environment, after: change, ledger: ledger)
-        try since.checkAddedGroups(undoing: earlier, later)
-        try since.checkShares(undoing: earlier, later)
         var current = present.definition
         var wanted = try since.merge(undoing: earlier, later)
         try since.checkStops(lackingIn: wanted)
+        wanted = try since.withoutRepeats(wanted)
         if present.isArchived {
             if !later.isArchived, wanted == current { return }
             guard later.isArchived else { throw change.refusal(.undoConflict, "archived") }

@@ -130,7 +130,7 @@ extension ApplyRequest: ChangeSetRequest {
         }
         var current = CurrentState()
         if !owner.isEmpty {
-            let then = try context.anticipating(self.terms, of: owner, source: FilePlan.source)
+            let then = try context.anticipating(self.terms, of: owner, restating: FilePlan.source)
             current = try CurrentState(for: desired.merged, of: owner, in: then)
         }
         if !desired.merged.zoned.isEmpty {

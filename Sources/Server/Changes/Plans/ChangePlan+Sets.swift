@@ -46,6 +46,7 @@ extension ChangePlan {
         self.source = draft.source
         self.undoes = draft.undoes
         self.sourceName = draft.sourceName
+        self.isMergeable = draft.isMergeable
         self.replaces = draft.replaces
         self.summary = draft.summary
         self.turnsOff = draft.turnsOff

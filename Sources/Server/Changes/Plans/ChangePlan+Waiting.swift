@@ -54,6 +54,7 @@ extension ChangePlan {
             self.problem = stored.parts.starts(with: parts) ? problem : nil
         }
         self.environmentToAsk = run.environmentToAsk
+        if set.source == ChangeSet.switchSource { self.warnOfStayingRows(in: context) }
         if !set.isReviewed, let environment = run.environmentToAsk {
             self.problem = self.problem ?? store.approvalRefusal(in: environment).phrase
         }
@@ -100,6 +101,26 @@ extension ChangePlan {
         self.conclude(writes.map(\.part), leaving: store, proposer: nil, in: context)
         self.conflicts = self.conflicts.map { .onceApproved($0) }
 
+    }
+
+    /// Names what stays against a switch, which can have come after its own answer.
+    private mutating func warnOfStayingRows(in context: PlanningContext) {
+        let rows = self.effects.compactMap { if case .flag(let row) = $0 { row } else { nil } }
+        guard let before = rows.first?.before, let after = rows.last?.after, after.isServing else {
+            return
+        }
+        let directory = context.directory(of: self.organization)
+        let staying = after.rows(stayingSince: before)
+        for (warning, isException) in [(Phrase.waitingStaysOff, true), (.waitingStaysOn, false)] {
+            let own = staying.filter { $0.isException == isException }
+            guard !own.isEmpty else { continue }
+            self.warn([
+                warning(
+                    after.key,
+                    own.phrase(names: { directory.names(of: $1, NameKind(attribute: $0)) })
+                )
+            ])
+        }
     }
 
     /// The stamp with which a change would run; `nil` if its mandate has ended, which is then the plan's problem.

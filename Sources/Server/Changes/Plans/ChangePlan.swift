@@ -15,6 +15,7 @@ package struct ChangePlan: Sendable {
     var source = ""
     var undoes = Revision.zero
     var sourceName = ""
+    var isMergeable = false
     /// As in `ChangeDraft`.
     var replaces = Revision.zero
     package internal(set) var summary: Phrase?
@@ -150,6 +151,12 @@ extension ChangePlan {
                 }
             }
             self.warn(row.warnings(causedBy: write.command, at: self.at ?? row.after.updatedAt))
+            // The operations that have a source keep or name the exceptions themselves.
+            if self.source.isEmpty, case .updateFlag = write.command,
+                let lost = row.before.map(row.after.exceptions(lostSince:)), !lost.isEmpty
+            {
+                self.warn([.exceptionsEnd(row.after.key, row.environment, lost.phrase { $1 })])
+            }
         }
         for right in rights where !self.rights.contains(right) { self.rights.append(right) }
         self.objects.add(effects, ofPart: self.writes.count)

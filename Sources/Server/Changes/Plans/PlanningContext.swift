@@ -60,12 +60,12 @@ package struct PlanningContext: Sendable {
     /// The context at the time of a schedule, for a request that compares the state with the one that it wants.
     ///
     /// - Parameters:
-    ///   - source: as in `ChangeSet`.
+    ///   - source: that of the caller's sets for the same time which the request states again.
     ///   - kept: an environment that is read as it is now.
     func anticipating(
         _ terms: ChangeTerms,
         of organization: String,
-        source: String,
+        restating source: String? = nil,
         except kept: String = ""
     ) throws(Status) -> PlanningContext {
         guard let schedule = try ScheduledTime(terms.at, of: organization, in: self) else {

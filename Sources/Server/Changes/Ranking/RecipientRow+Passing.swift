@@ -7,6 +7,13 @@ extension RecipientRow {
     var isImmovable: Bool {
         self.origin == .lock || self.origin == .list && self.group.condition.isEmpty
     }
+
+    /// The row without some of its `singles`; `nil` if none is left.
+    func without(_ isRemoved: (RecipientRow) -> Bool) -> RecipientRow? {
+        let rest = self.singles.filter { !isRemoved($0) }
+        return rest.count > 1
+            ? self.listing(rest.map { $0.group.condition[0].values[0] }) : rest.first
+    }
 }
 
 extension [RecipientRow] {
@@ -15,7 +22,7 @@ extension [RecipientRow] {
         let rows = flag.recipientRows
         let known = Set((rows + rows.flatMap(\.singles)).map(\.group.condition.key))
         let isKnown = { (row: RecipientRow) in known.contains(row.group.condition.key) }
-        return self.filter { !$0.isException && !isKnown($0) && !$0.singles.allSatisfy(isKnown) }
+        return self.filter { !$0.isException && !isKnown($0) }.compactMap { $0.without(isKnown) }
     }
 
     /// The rows of a flag that can give it to users of some exceptions.

@@ -35,6 +35,12 @@ struct FlagSwitch {
     /// The plans of the group's companies; `nil` unless it names companies, and each has one.
     var plans: Set<String>?
 
+    /// The level of the IDs that it puts into a list; `nil` if it makes a group or a rule.
+    var listedLevel: OverrideLevel? {
+        guard self.group.share == .all, !self.isRollout else { return nil }
+        return self.group.condition.listedField.flatMap(OverrideLevel.init(naming:))
+    }
+
     func applied(to flag: Flag) throws(Obstacle) -> Result {
         // Weights divide one group with one share, into which the switch joins lists.
         if self.isOn, !flag.targeting.weights.isEmpty, self.group.share < flag.rollout,
@@ -61,7 +67,7 @@ struct FlagSwitch {
                 share < .all || present.isOn($0) != self.isOn
             }
         }
-        let level = share == .all ? condition.listedField.flatMap(OverrideLevel.init(naming:)) : nil
+        let level = self.listedLevel
         if self.isOn, level == nil {
             var groups = FlagGroups(flag)
             groups.add(self.group)
@@ -156,9 +162,6 @@ extension FlagSwitch {
 }
 
 extension Flag {
-    /// Whether a release or an experiment decides its rollout.
-    var isControlled: Bool { self.release != nil || self.phase != nil }
-
     /// The flag with the shares that it had before its rollout went to 0 %; `nil` if somebody has chosen other users since.
     func restoringShares(of past: Flag) -> Flag? {
         var (stopped, flag) = (past, self)

@@ -3,6 +3,7 @@ internal import BanderaReleases
 internal import BanderaWire
 internal import FlagStore
 internal import Flags
+internal import Merging
 internal import Service
 
 extension PlanningContext {

@@ -6,6 +6,7 @@ internal import Declarative
 internal import FlagStore
 internal import Flags
 internal import Ledger
+internal import Merging
 internal import Service
 internal import TimeZones
 
@@ -26,11 +27,7 @@ extension SwitchFlagRequest: ChangeSetRequest {
                 by: known.updatedBy
             )
         }
-        let context = try present.anticipating(
-            self.terms,
-            of: self.organization,
-            source: ChangeSet.switchSource
-        )
+        let context = try present.anticipating(self.terms, of: self.organization)
         guard let flag = try context.liveFlag(self.key, in: place),
             let view = context.store.view(of: place)
         else { throw .noFlag(self.key, place) }
@@ -57,6 +54,11 @@ extension SwitchFlagRequest: ChangeSetRequest {
             patch.turn(on: self.isOn)
             (wanted.enabled, wanted.status) = (self.isOn, patch.status ?? wanted.status)
         }
+        let isMergeable = self.showsRequest(of: switches, from: flag, to: wanted)
+        // Only a set that states a list is compared with the edits that come while it waits.
+        if !isMergeable || isAlone, wanted != flag || self.isOn {
+            patch.targets = wanted.targeting.targets
+        }
         let patches = (self.isOn ? flag.reopening : []) + [patch]
         let overrides = Override.changes(
             from: flag.targeting.overrides,
@@ -78,6 +80,10 @@ extension SwitchFlagRequest: ChangeSetRequest {
             commands.map { WriteRequest(command: $0, basedOn: basis) },
             source: ChangeSet.switchSource
         )
+        draft.isMergeable = isMergeable && context.store.cluster.format >= FormatLevel.fifth
+        if commands.isEmpty, !self.terms.at.isEmpty {
+            draft.warnings.append(.nothingScheduled(self.key))
+        }
         guard !self.removesException else {
             draft.summary = wording.summary(
                 removing: switches,
@@ -95,7 +101,7 @@ extension SwitchFlagRequest: ChangeSetRequest {
             isLater: self.terms.isLater
         )
         if self.isOn, flag.isServing, !self.isExclusive {
-            draft.warnings = wording.warnings(about: switches, results, leaving: wanted)
+            draft.warnings += wording.warnings(about: switches, results, leaving: wanted)
         }
         if isAlone { draft.warnings += wording.warnings(aboutGroupsLostIn: wanted) }
         if !self.isOn, self.namesUsers {
@@ -109,6 +115,24 @@ extension SwitchFlagRequest: ChangeSetRequest {
             $0.comparison.comparesVersions && !$0.isLenient
         }.map { .needsWholeVersions($0.formula) }
         return draft
+    }
+
+    /// Whether the difference between two flags shows all that it asks for, which is all that a merge can keep.
+    ///
+    /// An ID that is on already does not count: a later exception for it stays.
+    private func showsRequest(of switches: [FlagSwitch], from flag: Flag, to wanted: Flag) -> Bool {
+        guard !self.isExclusive else { return false }
+        guard !self.removesException, !switches.isEmpty else { return true }
+        let (old, new) = (FlagShares(flag), FlagShares(wanted))
+        return switches.allSatisfy { one in
+            let condition = one.group.condition
+            guard let field = one.listedLevel?.attribute else {
+                return self.isOn
+                    ? old.share(of: condition) != new.share(of: condition) : !old.excepts(condition)
+            }
+            return self.isOn
+                || !condition[0].texts.contains { old.excepts([Clause](listing: $0, of: field)) }
+        }
     }
 
     /// States a share together with its groups, so that a proposal or a schedule stops if others change those.
@@ -151,7 +175,8 @@ extension SwitchFlagRequest: ChangeSetRequest {
             throw .invalid(.exceptionOfWhom)
         }
         guard !self.isForEverybody || !self.namesUsers else { throw .invalid(.everybodyOrSome) }
-        guard !self.isExclusive || self.namesUsers || self.rollout != nil else {
+        guard !self.isExclusive || self.namesUsers || self.isForEverybody || self.rollout != nil
+        else {
             throw .invalid(.onlyForWhom)
         }
         let audience = Audience(
@@ -172,7 +197,7 @@ extension SwitchFlagRequest: ChangeSetRequest {
         }
         guard self.condition.isEmpty || !condition.isEmpty else { throw .invalid(.everybodyOrSome) }
         for index in condition.indices {
-            if condition[index].listedField != nil {
+            if condition[index].comparison == .isIn {
                 condition[index].replaceNames { directory.ids(for: $1, $0) }
             }
             var seen: Set<Value> = []
@@ -194,6 +219,10 @@ extension SwitchFlagRequest: ChangeSetRequest {
                 )
             )
         } else if let share = self.rollout {
+            // Beside users, these two can be read as their share, and would change everybody.
+            guard self.users.isEmpty || ![.none, .all].contains(share) else {
+                throw .invalid(.shareOfWhom(share))
+            }
             switches.append(FlagSwitch(rolloutOf: flag, to: share))
         }
         return switches
@@ -246,7 +275,7 @@ extension SwitchFlagRequest: ChangeSetRequest {
         guard groups[0] == groups[1] else {
             let restored = try? self.start(from: flag, isBare: true, in: place, wording, context)
             throw Self.refusal(
-                .alsoForOthers(
+                (self.terms.at.isEmpty ? Phrase.alsoForOthers : .alsoForOthersThen)(
                     self.key,
                     wording.recipients(whenOn: restored ?? flag),
                     self.arguments,

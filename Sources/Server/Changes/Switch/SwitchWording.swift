@@ -132,7 +132,7 @@ struct SwitchWording {
             let hidesExceptions =
                 wanted.recipientRows.contains(where: \.isException)
                 && wanted.recipientRows(since: self.flag)?.first?.row.isException == false
-            let hasLosses = !self.flag.recipientRows.groups(lackingIn: wanted).isEmpty
+            let hasLosses = FlagShares(self.flag).exceeds(FlagShares(wanted))
             return hidesExceptions
                 ? whole : self.change(to: wanted, hasLosses: hasLosses, isLater: isLater) ?? whole
         }
@@ -170,7 +170,13 @@ struct SwitchWording {
             return [.shareIsOfPilot(asked.share, self.list([pilot]))]
         }
         let staying = results.flatMap(\.staying)
-        if let row = staying.first(where: { asked.condition.implies($0.group.condition) }) {
+        // The users of a company are those of its plan.
+        let plans = switches.last?.plans.map {
+            [Clause(attribute: "plan", .isIn, $0.map(Value.string))]
+        }
+        if let row = staying.first(where: {
+            (asked.condition + (plans ?? [])).implies($0.group.condition)
+        }) {
             return [.exceptionDecides(key, self.list([row]))]
         }
         let wider = wanted.recipientRows.first {
@@ -236,7 +242,8 @@ struct SwitchWording {
         }
         // A wider share replaces the groups that it covers, which a later, lower one does not bring back.
         let absorbed = self.flag.recipientRows.groups(lackingIn: wanted).filter {
-            first.row.group.share < .all && first.row.group.covers($0.group)
+            (first.row.group.share < .all || $0.group.share == .all)
+                && first.row.group.covers($0.group)
         }
         if hasLosses || !absorbed.isEmpty {
             let was = hasLosses ? old.who : self.list(absorbed)

@@ -99,6 +99,17 @@ extension Phrase {
         es:
             "el flag {0} conserva sus propios porcentajes y sus grupos en {1}: incluye el porcentaje («rollout») para reemplazarlos"
     )
+    static let sharesStay = Phrase(
+        en:
+            "flag {0} keeps its own percentages in {1} for {2}: to give it to all of them, turn it on for them there",
+        es:
+            "el flag {0} conserva sus propios porcentajes en {1} para {2}: para dárselo a todos ellos, enciéndelo allí para ellos"
+    )
+    static let promotedPassExceptions = Phrase(
+        en: "flag {0} is turned on in {1} for {2} ahead of the exception for {3}, as in the source",
+        es:
+            "el flag {0} se enciende en {1} para {2} por delante de la excepción para {3}, como en el origen"
+    )
     static let percentagesStay = Phrase(
         en:
             "flag {0} keeps {2} in {1}, because they decide an imported or rearranged percentage: include the rollout to replace them too",

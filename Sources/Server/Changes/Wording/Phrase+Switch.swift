@@ -101,6 +101,12 @@ extension Phrase {
         es:
             "el flag {0} ya está encendido y conserva sus usuarios; para dárselo a todos, ejecuta 'bandera flag on {1} --everybody -e {2}'"
     )
+    static let nothingScheduled = Phrase(
+        en:
+            "flag {0} will be that way by then, so nothing is scheduled; schedule this after the change that it should end",
+        es:
+            "el flag {0} ya estará así para entonces, por lo que no se programa nada; programa esto después del cambio al que debe poner fin"
+    )
     static let comparedWithBefore = Phrase(en: "{0} (was: {1})", es: "{0} (antes: {1})")
     static let comparedWithNow = Phrase(en: "{0} (now: {1})", es: "{0} (ahora: {1})")
     static let invalidCondition = Phrase(
@@ -131,11 +137,31 @@ extension Phrase {
         es:
             "el flag {0} está apagado, pero aún tiene usuarios: {1}; para incluirlos, ejecuta antes 'bandera flag on {2} -e {3}'; para quitarlos, agrega --only"
     )
+    static let alsoForOthersThen = Phrase(
+        en:
+            "flag {0} will be off by then, but still has users: {1}; to include them, schedule 'bandera flag on {2} -e {3}' for an earlier time first; to remove them, add --only",
+        es:
+            "el flag {0} estará apagado para entonces, pero aún tiene usuarios: {1}; para incluirlos, programa antes 'bandera flag on {2} -e {3}' para una hora anterior; para quitarlos, agrega --only"
+    )
+    static let shareOfWhom = Phrase(
+        en:
+            "named users take no percentage, and {0} % would change all others: leave it out, or give it in a command of its own",
+        es:
+            "los usuarios nombrados no llevan porcentaje, y {0} % cambiaría a todos los demás: omítelo, o indícalo en otro comando"
+    )
+    static let waitingStaysOff = Phrase(
+        en: "flag {0} will stay off for {1}",
+        es: "el flag {0} seguirá apagado para {1}"
+    )
+    static let waitingStaysOn = Phrase(
+        en: "flag {0} will stay on for {1}",
+        es: "el flag {0} seguirá encendido para {1}"
+    )
     static let endsEarlierGroups = Phrase(
         en:
-            "this ends the earlier groups of flag {0}: {1}; to bring them back later, name them again",
+            "this ends the earlier percentages of flag {0}: {1}; to bring them back later, name them again",
         es:
-            "esto termina los grupos anteriores del flag {0}: {1}; para recuperarlos después, vuelve a indicarlos"
+            "esto termina los porcentajes anteriores del flag {0}: {1}; para recuperarlos después, vuelve a indicarlos"
     )
     static let wasRolledBack = Phrase(
         en: "{0} rolled back flag {1} at {2}",

@@ -24,7 +24,12 @@ struct FlagOnCommand: AsyncParsableCommand {
 
     @OptionGroup var flag: FlagArgument
 
-    @Argument(help: ArgumentHelp("The percentage of users, such as 25%.", valueName: "percent"))
+    @Argument(
+        help: ArgumentHelp(
+            "The percentage of the group, or else of the rollout, such as 25%.",
+            valueName: "percent"
+        )
+    )
     var percent: String?
 
     @Option(help: ArgumentHelp("The same, as an option.", valueName: "percent"))

@@ -3139,7 +3139,7 @@ const ProtobufCMessageDescriptor bandera__v1__change_set_portion__descriptor =
   (ProtobufCMessageInit) bandera__v1__change_set_portion__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__change_submission__field_descriptors[8] =
+static const ProtobufCFieldDescriptor bandera__v1__change_submission__field_descriptors[9] =
 {
   {
     "organization",
@@ -3237,10 +3237,23 @@ static const ProtobufCFieldDescriptor bandera__v1__change_submission__field_desc
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "mergeable",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ChangeSubmission, mergeable),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__change_submission__field_indices_by_name[] = {
   3,   /* field[3] = at_ms */
   2,   /* field[2] = home */
+  8,   /* field[8] = mergeable */
   0,   /* field[0] = organization */
   1,   /* field[1] = portion */
   6,   /* field[6] = replaces */
@@ -3251,7 +3264,7 @@ static const unsigned bandera__v1__change_submission__field_indices_by_name[] = 
 static const ProtobufCIntRange bandera__v1__change_submission__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 8 }
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor bandera__v1__change_submission__descriptor =
 {
@@ -3261,7 +3274,7 @@ const ProtobufCMessageDescriptor bandera__v1__change_submission__descriptor =
   "Bandera__V1__ChangeSubmission",
   "bandera.v1",
   sizeof(Bandera__V1__ChangeSubmission),
-  8,
+  9,
   bandera__v1__change_submission__field_descriptors,
   bandera__v1__change_submission__field_indices_by_name,
   1,  bandera__v1__change_submission__number_ranges,

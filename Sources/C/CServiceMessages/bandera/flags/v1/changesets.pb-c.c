@@ -187,7 +187,7 @@ void   bandera__flags__v1__change_conflict__free_unpacked
   assert(message->base.descriptor == &bandera__flags__v1__change_conflict__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
-static const ProtobufCFieldDescriptor bandera__flags__v1__change_set__field_descriptors[25] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__change_set__field_descriptors[26] =
 {
   {
     "id",
@@ -489,6 +489,18 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__change_set__field_desc
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "mergeable",
+    26,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ChangeSet, mergeable),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__change_set__field_indices_by_name[] = {
   22,   /* field[22] = approvals */
@@ -508,6 +520,7 @@ static const unsigned bandera__flags__v1__change_set__field_indices_by_name[] = 
   10,   /* field[10] = flags */
   20,   /* field[20] = home */
   0,   /* field[0] = id */
+  25,   /* field[25] = mergeable */
   1,   /* field[1] = organization */
   14,   /* field[14] = problem */
   4,   /* field[4] = reason */
@@ -520,7 +533,7 @@ static const unsigned bandera__flags__v1__change_set__field_indices_by_name[] = 
 static const ProtobufCIntRange bandera__flags__v1__change_set__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 25 }
+  { 0, 26 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__change_set__descriptor =
 {
@@ -530,7 +543,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__change_set__descriptor =
   "Bandera__Flags__V1__ChangeSet",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__ChangeSet),
-  25,
+  26,
   bandera__flags__v1__change_set__field_descriptors,
   bandera__flags__v1__change_set__field_indices_by_name,
   1,  bandera__flags__v1__change_set__number_ranges,

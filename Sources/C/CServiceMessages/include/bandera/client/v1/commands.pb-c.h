@@ -552,6 +552,10 @@ struct  Bandera__V1__ChangeSubmission
    * As in `ChangeSet`.
    */
   ProtobufCBinaryData source_name;
+  /*
+   * As in `ChangeSet`.
+   */
+  protobuf_c_boolean mergeable;
   Bandera__V1__ChangeSubmission__ScheduledCase scheduled_case;
   union {
     /*
@@ -563,7 +567,7 @@ struct  Bandera__V1__ChangeSubmission
 };
 #define BANDERA__V1__CHANGE_SUBMISSION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__change_submission__descriptor) \
-    , {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0, 0, {0,NULL}, BANDERA__V1__CHANGE_SUBMISSION__SCHEDULED__NOT_SET, {0} }
+    , {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0, 0, {0,NULL}, 0, BANDERA__V1__CHANGE_SUBMISSION__SCHEDULED__NOT_SET, {0} }
 
 
 /*

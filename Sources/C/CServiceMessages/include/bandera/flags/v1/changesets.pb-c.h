@@ -170,6 +170,10 @@ struct  Bandera__Flags__V1__ChangeSet
    * Unit: milliseconds since 1970 (UTC).
    */
   int64_t first_created_at_ms;
+  /*
+   * For a waiting set of the switch: whether its changes show all that was asked, so that other edits can be merged into it.
+   */
+  protobuf_c_boolean mergeable;
   Bandera__Flags__V1__ChangeSet__ScheduledCase scheduled_case;
   union {
     /*
@@ -189,7 +193,7 @@ struct  Bandera__Flags__V1__ChangeSet
 };
 #define BANDERA__FLAGS__V1__CHANGE_SET__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__change_set__descriptor) \
-    , 0, {0,NULL}, BANDERA__FLAGS__V1__CHANGE_SET_STATE__CHANGE_SET_STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0,NULL, 0,NULL, 0,NULL, 0, NULL, {0,NULL}, 0, {0,NULL}, 0, 0, {0,NULL}, 0, 0,NULL, {0,NULL}, 0, BANDERA__FLAGS__V1__CHANGE_SET__SCHEDULED__NOT_SET, {0}, BANDERA__FLAGS__V1__CHANGE_SET__FINISHED__NOT_SET, {0} }
+    , 0, {0,NULL}, BANDERA__FLAGS__V1__CHANGE_SET_STATE__CHANGE_SET_STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0,NULL, 0,NULL, 0,NULL, 0, NULL, {0,NULL}, 0, {0,NULL}, 0, 0, {0,NULL}, 0, 0,NULL, {0,NULL}, 0, 0, BANDERA__FLAGS__V1__CHANGE_SET__SCHEDULED__NOT_SET, {0}, BANDERA__FLAGS__V1__CHANGE_SET__FINISHED__NOT_SET, {0} }
 
 
 /*

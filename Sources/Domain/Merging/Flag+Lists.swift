@@ -1,10 +1,9 @@
-internal import Advice
 internal import BanderaReleases
-internal import Flags
+package import Flags
 
 extension Flag {
     /// Removes IDs from the lists of some variations, wherever they are stored; locks stay.
-    mutating func unlist(
+    package mutating func unlist(
         _ ids: [String],
         of attribute: String,
         where isRemoved: (String) -> Bool

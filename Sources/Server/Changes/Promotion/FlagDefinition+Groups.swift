@@ -77,46 +77,10 @@ extension Flag {
     /// The fields that say of which users the rollout is a share.
     static let conditionFields: FieldSet<Field> = [.plans, .roles, .companies, .regions, .rules]
 
-    /// The flag without the targets and rules that would raise a group of `target` above its share there.
-    ///
-    /// - Parameter fields: those that stay whole.
-    func yieldingToShares(of target: Flag, except fields: FieldSet<Field>) -> Flag {
-        // What the target has itself raises nobody.
-        let lists = (target.targeting.targets + target.targeting.rules.compactMap(\.movedList))
-            .filter { target.isOn($0.variation) }
-        let ownRules = Set(
-            FlagGroups(target).ownRules.filter { target.share(of: $0.serve) > .none }.map {
-                (target.audience.clauses + $0.clauses).key
-            }
-        )
-        let limited = FlagGroups(target).groups.filter {
-            ($0.share > .none || target.isServing) && $0.share < .all && !$0.condition.isEmpty
-        }
-        var flag = self
-        for group in limited where !fields.contains(.targets) {
-            guard let field = group.condition.listedField else { continue }
-            let listed = Set(lists.filter { $0.field == field }.flatMap(\.values))
-            flag.unlist(
-                group.condition[0].texts.filter { !listed.contains($0) },
-                of: field,
-                where: self.isOn
-            )
-        }
-        flag.targeting.overrides = self.targeting.overrides
-        guard !fields.contains(.rules) else { return flag }
-        let rules = FlagGroups(flag).ownRules.filter { rule in
-            let (users, share) = (self.audience.clauses + rule.clauses, self.share(of: rule.serve))
-            return rule.isMovedList || ownRules.contains(users.key)
-                || !limited.contains { $0.share < share && $0.condition.implies(users) }
-        }
-        flag.targeting.rules = flag.rules(withOwn: rules)
-        return flag
-    }
-
     /// Whether a promotion to `target` cannot simply replace the audience and the rules, and keep the rollout.
     ///
-    /// - Parameter hasOwnAudience: whether the target's audience is a later decision than its own.
-    func needsGroups(of target: Flag, hasOwnAudience: Bool) -> Bool {
+    /// - Parameter isDecided: whether somebody has chosen the target's groups against its own.
+    func needsGroups(of target: Flag, isDecided: Bool) -> Bool {
         let rules = self.targeting.rules + target.targeting.rules
         let isImported =
             rules.contains(where: \.hasOwnHashing)
@@ -136,6 +100,6 @@ extension Flag {
         let hasGroups =
             self.hasGroupRules
             || target.rules(withOwn: self.targeting.rules).contains(where: \.isGenerated)
-        return !isImported && (widens || hasGroups || hasOwnAudience)
+        return !isImported && (widens || hasGroups || isDecided)
     }
 }

@@ -1,0 +1,89 @@
+internal import BanderaReleases
+internal import BanderaWire
+internal import FlagStore
+internal import Flags
+internal import Ledger
+internal import Merging
+internal import Service
+
+/// The decisions about a flag that only its history shows.
+extension Ledger {
+    /// The last change of a flag's plans, roles, companies or regions; `nil` if its recent history has none.
+    ///
+    /// - Parameter countsShares: whether a share that the switch has given them counts too.
+    func lastAudienceChange(
+        of flag: Flag,
+        in place: EnvironmentID,
+        countingShares countsShares: Bool = false
+    ) throws(Status) -> ObjectRow? {
+        let names = [Flag.Field.plans, .roles, .companies, .regions].map(\.rawValue)
+        var found: ObjectRow?
+        try self.visitRows(of: flag, in: place) { row in
+            let fields =
+                names
+                + (countsShares && row.source == ChangeSet.switchSource
+                    ? [Flag.Field.rollout.rawValue] : [])
+            if fields.contains(where: { row.before[$0] != row.after[$0] }) { found = row }
+            return found == nil
+        }
+        return found
+    }
+
+    /// The IDs and groups that the switch or a release has ended or put under a wider share, and not named since.
+    func endedGroups(of flag: Flag, in place: EnvironmentID) throws(Status) -> [UserGroup] {
+        var members = flag.document.fields
+        var named: Set<Set<Clause.Key>> = []
+        var ended: [UserGroup] = []
+        // The version after the next row, if it is known.
+        var last: FlagShares? = FlagShares(flag)
+        let shares = { (members: [String: Value]) in
+            (try? Flag(members: members)).map(FlagShares.init)
+        }
+        try self.visitRows(of: flag, in: place) { row in
+            let later = members
+            members.merge(row.before.fields) { $1 }
+            guard
+                FlagMerge.recipientFields.inOrder.contains(where: {
+                    row.before[$0.rawValue] != row.after[$0.rawValue]
+                })
+            else { return true }
+            guard row.isChosen else {
+                last = nil
+                return true
+            }
+            guard let after = last ?? shares(later), let before = shares(members) else {
+                return false
+            }
+            ended += after.ended(since: before).filter { !named.contains($0.condition.key) }
+            named.formUnion(before.named.symmetricDifference(after.named))
+            last = before
+            return true
+        }
+        return ended
+    }
+
+    /// Visits the recent changes of a flag, newest first, while `visit` returns `true`.
+    func visitRows(
+        of flag: Flag,
+        in place: EnvironmentID,
+        _ visit: (ObjectRow) -> Bool
+    ) throws(Status) {
+        let object = ChangedObject(.flag, flag.key.rawValue, in: place.environment)
+        try Status.reading { () throws(LedgerError) in
+            try self.visitRows(
+                of: [(object, flag.revision)],
+                in: place.organization,
+                limit: ChangeLimits.objectHistoryRowsMax
+            ) { visit($1) }
+        }
+    }
+}
+
+extension ObjectRow {
+    /// Whether it comes from the switch, or from the start, a step or the end of a release.
+    var isChosen: Bool {
+        let release = Flag.Field.release.rawValue
+        return self.source == ChangeSet.switchSource || self.before[release] != self.after[release]
+            || [.releaseStep, .releaseApprove, .releaseSkip].contains(self.action)
+    }
+}

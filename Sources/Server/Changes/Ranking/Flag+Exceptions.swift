@@ -1,0 +1,33 @@
+internal import Advice
+internal import BanderaReleases
+internal import Flags
+internal import Merging
+
+/// What a change means for the exceptions of a flag, where no answer of the switch says it.
+extension Flag {
+    /// The exceptions of an earlier version that it lacks.
+    func exceptions(lostSince before: Flag) -> [RecipientRow] {
+        guard
+            before.targeting.targets != self.targeting.targets
+                || before.targeting.rules != self.targeting.rules,
+            case let stops = FlagRanking(before).rows.filter(\.turnsOff), !stops.isEmpty
+        else { return [] }
+        let rows = FlagRanking(self).rows
+        let kept = rows.filter(\.isStop).recipientRows(of: self)
+        return stops.compactMap(Ranks(rows).lacking).recipientRows(of: before).filter { row in
+            !kept.contains { $0.group.covers(row.group) }
+        }
+    }
+
+    /// The rows that go before those which it has gained since an earlier version, and decide otherwise for some of their users.
+    func rows(stayingSince before: Flag) -> [RecipientRow] {
+        let (rows, known) = (self.recipientRows, Set(before.recipientRows.flatMap(\.singles)))
+        let added = rows.map { $0.without(known.contains) }
+        return rows.indices.filter { index in
+            added[index...].contains {
+                $0?.isException == !rows[index].isException
+                    && $0?.group.condition.excludes(rows[index].group.condition) == false
+            }
+        }.map { rows[$0] }
+    }
+}
