@@ -65,3 +65,39 @@ def test_a_pilot_is_widened_and_one_company_is_stopped(tenant, reader, width):
     save("ya no estará apagado para la empresa Banco Andino", "removal")
     assert len(holders(company="bank")) == 60
     expect(rows).to_have_count(1)
+
+
+def test_a_group_takes_the_flag_from_all_others_now_despite_a_schedule(tenant, reader):
+    tenant.create_flag(KEY, rollout_percentage=100)
+    later = {"on": False, "companies": ["bank"], "at": "3h"}
+    tenant.operator.change("POST", f"{tenant.flags}/{KEY}/switch", later)
+    ana = reader(tenant.name, locale="es-MX").open(f"flags/{KEY}")
+    expect(ana.main.get_by_role("button", name="Encender de nuevo")).to_have_count(0)
+    ana.press("Encender para…")
+    expect(ana.review.get_by_role("radio", name="Ahora")).to_be_checked()
+    enter(ana, "Roles", "ADMIN")
+    ana.review.get_by_label("Quitárselo a los demás").check()
+    expect(ana.review.locator("p[data-result]")).to_contain_text("(ahora: todos)")
+    ana.confirm()
+    assert tenant.flag(KEY)["target_roles"] == ["ADMIN"]
+
+
+@pytest.mark.parametrize("stored, saved", [(None, [2.1, "2.10", "2.10.0"]), ([2.1], [2.1])])
+def test_the_editor_reads_a_version_like_a_condition_and_keeps_a_stored_one(tenant, reader, stored, saved):
+    clause = {"attribute": "app_version", "operator": "in", "values": stored}
+    tenant.create_flag(KEY, rules=[{"id": "old", "clauses": [clause], "serve": {"variation": "on"}}] if stored else [])
+    ana = reader(tenant.name).open(f"flags/{KEY}/edit")
+    if not stored:
+        ana.main.get_by_role("button", name="Rule", exact=True).click()
+        ana.main.get_by_role("combobox", name="Attribute", exact=True).fill("app_version")
+        ana.main.locator(".clauses .chips input").fill("2.10")
+        ana.page.keyboard.press("Enter")
+        ana.press("Review and save")
+        ana.confirm()
+        ana.open(f"flags/{KEY}/edit")
+    ana.main.get_by_role("button", name="Rule", exact=True).click()
+    ana.main.locator(".clauses .chips input").last.fill("PRO")
+    ana.page.keyboard.press("Enter")
+    ana.press("Review and save")
+    ana.confirm()
+    assert tenant.flag(KEY)["rules"][0]["clauses"][0]["values"] == saved

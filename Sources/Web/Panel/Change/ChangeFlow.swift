@@ -73,7 +73,7 @@ struct ChangeFlow: PanelView {
             of: change.flag.map { [$0] } ?? change.writes.compactMap(\.command.changedFlag)
         )
         let mustWait = run.plan.writes.isEmpty && last != nil
-        let form = mustWait ? form.adding("_when", "later") : form
+        let form = mustWait && !change.namesUsers ? form.adding("_when", "later") : form
         var timeProblem: PanelFailure?
         if mustWait || self.canSchedule(change, run) {
             timeProblem = await ScheduleField(context: self.context)

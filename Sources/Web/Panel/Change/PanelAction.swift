@@ -49,6 +49,8 @@ struct PanelChange {
     var choices: HTML?
     /// Whether `choices` are still empty, so that there is no result to show yet.
     var awaitsChoice = false
+    /// Whether the reader chooses its users, so that a form without an effect yet is no reason to suggest a later time.
+    var namesUsers = false
     /// The flag that `request` changes.
     var flag: FlagKey?
     /// The page to open afterwards, given the last revision; `nil` stays on the page.

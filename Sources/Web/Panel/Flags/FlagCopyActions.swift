@@ -30,7 +30,7 @@ struct FlagPromoteAction: PanelAction {
                 flags: [key],
                 include: Self.optionalFields.filter(form.all("include").contains),
                 replaceSegments: form.has("segments"),
-                terms: ChangeTerms()
+                terms: ChangeTerms(isDryRun: true)
             ),
             destination: { _ in self.link(.flags, key) }
         )

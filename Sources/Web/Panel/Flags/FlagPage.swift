@@ -1,4 +1,6 @@
 internal import Advice
+internal import BanderaClientProtocol
+internal import Changes
 internal import FlagStore
 internal import Flags
 internal import Gateway
@@ -139,7 +141,11 @@ struct FlagPage: PanelPage {
     /// Schedules the state that the flag has today, which its switch cannot.
     private var laterSwitch: HTML {
         let (isOn, key) = (self.flag.isServing, self.flag.key)
-        guard self.lastSchedule(of: [key]) != nil else { return "" }
+        guard let last = self.lastSchedule(of: [key]) else { return "" }
+        var request = self.context.request(turning: key, on: isOn)
+        request.terms.at = max(last, self.context.now).advanced(by: 3_600_000).rfc3339
+        let then = (try? self.store.plan(request))?.plan.before.flag(self.environment, key)?.flag
+        guard then?.isServing != isOn else { return "" }
         return self.button(
             isOn
                 ? self.tell("Turn on again later…", "Encender de nuevo más tarde…")

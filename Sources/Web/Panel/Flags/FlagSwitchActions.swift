@@ -33,6 +33,7 @@ struct FlagSwitchAction: PanelAction {
             (change.choices, change.flag, change.awaitsChoice) = (
                 fields.html, flag.key, fields.isEmpty
             )
+            change.namesUsers = form.has("who")
             if !fields.isEmpty { change.request = fields.request }
             if form.has("exception") {
                 change.title = self.say(

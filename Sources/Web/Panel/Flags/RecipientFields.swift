@@ -20,6 +20,8 @@ struct RecipientFields: PanelView {
     private let form: PanelForm
     private var choices: [Choice]
     private var choice = Choice.some
+    /// Whether its groups have never had a share, so that nothing comes back.
+    private var startsGroups = false
 
     init(_ context: PanelContext, flag: Flag, isOn: Bool, _ form: PanelForm) async throws {
         (self.context, self.form) = (context, form)
@@ -36,6 +38,7 @@ struct RecipientFields: PanelView {
             result(try? await context.plan(forAll)) != result(usual)
         {
             self.choices.insert(.before, at: 0)
+            self.startsGroups = flag.status == .draft && result(usual)?.rollout != flag.rollout
         }
         self.choice = self.choices.first { $0.rawValue == form["who"] } ?? self.choices[0]
         if self.choice == .everybody { self.request = forAll }
@@ -129,6 +132,8 @@ struct RecipientFields: PanelView {
         let radios = self.choices.map { choice -> HTML in
             let name =
                 switch choice {
+                case .before where self.startsGroups:
+                    self.say("Its groups, at 100 %", "Sus grupos, al 100 %")
                 case .before: self.say("As before", "Como antes")
                 case .everybody: self.say("Everybody", "Todos")
                 case .some: self.say("Some users", "Algunos usuarios")
