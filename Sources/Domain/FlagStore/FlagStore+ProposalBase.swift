@@ -33,13 +33,20 @@ extension FlagStore {
         if (now ?? .zero) != proposal.basedOn {
             return .wasChanged(kind(proposal.subject))
         }
+        // Edits of its own list are merged.
+        if self.rules.mergesWaitingChanges, let parts = proposal.segment?.partKeys {
+            segments.removeAll(where: parts.contains)
+        }
         var reached = Set(segments)
         // Ends: nothing is followed twice.
         while let key = segments.popLast() {
             guard let segment = self.segment(environment, key) else {
                 return .segmentRemoved(key)
             }
-            if segment.revision > proposal.id { return .wasChanged(Phrase.segment(key)) }
+            if segment.revision > proposal.id {
+                let name = self.rules.mergesWaitingChanges ? segment.definition.wholeKey : key
+                return .wasChanged(Phrase.segment(name))
+            }
             for next in segment.definition.segmentKeys where reached.insert(next).inserted {
                 segments.append(next)
             }

@@ -69,14 +69,13 @@ extension FlagStore {
         _ budget: inout MergeBudget
     ) {
         guard self.rules.mergesWaitingChanges, let mine = proposal.segment, budget.spend(on: mine),
-            let (before, after) = change.segments, before.revision == proposal.basedOn,
-            let merged = self.segment(
-                merging: mine,
-                with: after.definition,
-                since: before.definition
-            )
+            case (_, let before?, let after?)? = change.segments,
+            before.revision == proposal.basedOn
         else { return }
-        (proposal.segment, proposal.basedOn) = (merged, after.revision)
+        let merge = SegmentMerge(mine: mine, theirs: after.definition, base: before.definition)
+        guard merge.overlap == .none, (try? merge.merged.validate(at: self.evaluationLevel)) != nil
+        else { return }
+        (proposal.segment, proposal.basedOn) = (merge.merged, after.revision)
     }
 }
 

@@ -84,8 +84,8 @@ extension FlagStore {
         case .putEnvironment(let environment): place = environment.id
         case .tenancy(let command):
             switch command.kind {
-            // A stop without a winner returns the flag to a state that was approved.
-            case .decideProposal, .commentOnProposal, .steer, .stopExperiment(_, _, winner: ""):
+            case .decideProposal, .commentOnProposal, .steer: return false
+            case .stopExperiment(_, _, winner: "") where !self.rules.guardsExperimentStops:
                 return false
             default: place = command.place
             }
@@ -225,7 +225,8 @@ extension FlagStore {
                     let action: HistoryAction = row.after.phase == nil ? .complete : .create
                     return make(row.environment, .experiment, key, action, base: base).with(
                         command,
-                        leaving: row.after
+                        leaving: row.after,
+                        under: self.rules
                     )
                 }
                 var proposal = make(row.environment, nil, key, row.action, base: base)

@@ -9,8 +9,8 @@ package struct FlagShares {
     package let limited: [UserGroup]
     private var grants: [Set<Clause.Key>: UserGroup] = [:]
     private var exceptions: Set<Set<Clause.Key>> = []
-    /// The rules and groups at 100 %.
-    private var wholes: [UserGroup] = []
+    /// Its rules and groups, without the lists of IDs.
+    private let groups: [UserGroup]
 
     package init(_ flag: Flag) {
         let ranking = FlagRanking(flag)
@@ -31,7 +31,7 @@ package struct FlagShares {
                 groups += conditions.map { UserGroup(flag.audience.clauses + $0, at: row.share) }
             }
         }
-        self.wholes = groups.filter { $0.share == .all }
+        self.groups = groups
         self.grants = Dictionary((ids + groups).map { ($0.condition.key, $0) }) {
             $0.share >= $1.share ? $0 : $1
         }
@@ -51,12 +51,24 @@ package struct FlagShares {
     /// Whether it neither names the users of a condition, nor gives the flag to all of them.
     package func leavesOpen(_ condition: [Clause]) -> Bool {
         self.grants[condition.key] == nil && !self.excepts(condition)
-            && !self.wholes.contains { condition.implies($0.condition) }
+            && !self.groups.contains { $0.share == .all && condition.implies($0.condition) }
     }
 
     /// Whether it gives a larger share to some ID, rule or group than another version.
     package func exceeds(_ other: FlagShares) -> Bool {
         self.grants.contains { $1.share > other.grants[$0]?.share ?? .none }
+    }
+
+    /// Whether another version gives at least its shares to the users of each of its rules and groups.
+    package func isKept(by other: FlagShares) -> Bool {
+        self.groups.allSatisfy { own in
+            own.share == .none || other.groups.contains { $0.covers(own) }
+        }
+    }
+
+    /// Whether it has an exception that another version lacks.
+    package func hasExceptions(beyond other: FlagShares) -> Bool {
+        !self.exceptions.isSubset(of: other.exceptions)
     }
 
     /// The IDs, rules and groups that an earlier version served or limited, and that it leaves open; each at 0 %.

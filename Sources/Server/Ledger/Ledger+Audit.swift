@@ -147,6 +147,12 @@ extension Ledger {
 }
 
 extension AuditSelection {
+    /// The key of the segment whose part a row is about, and else its subject.
+    private static let wholeSubject = """
+        CASE WHEN kind = 'segment' AND subject GLOB '*.part-[01][0-9]'
+        THEN substr(subject, 1, length(subject) - 8) ELSE subject END
+        """
+
     /// The condition for the rows of proposals and unapplied sets, whose subject is an ID, about a matching name.
     ///
     /// `test` has one placeholder, and the condition has three. The rows of an applied set name their objects.
@@ -193,9 +199,16 @@ extension AuditSelection {
             conditions.append(isWide ? "(\(test(column)) OR \(self.pending(test)))" : test(column))
             for _ in 0..<(isWide ? 4 : 1) { arguments += [text] }
         }
-        if !self.subject.isEmpty {
+        if !self.subject.isEmpty, self.kind == ChangedObject.Kind.segment.rawValue {
+            let keys = [self.subject] + SegmentDefinition(key: self.subject).partKeys
+            conditions.append("subject IN (\(keys.map { _ in "?" }.joined(separator: ", ")))")
+            for key in keys { arguments += [key] }
+        } else if !self.subject.isEmpty {
             let collation = self.kind == "member" ? " COLLATE NOCASE" : ""
-            match("subject", self.subject, hasSets && self.kind.isEmpty) { "\($0) = ?\(collation)" }
+            match("subject", self.subject, hasSets && self.kind.isEmpty) {
+                self.kind.isEmpty && $0 == "subject"
+                    ? "? IN (subject, \(Self.wholeSubject))" : "\($0) = ?\(collation)"
+            }
         }
         if self.before > 0 {
             conditions.append("id < ?")

@@ -44,7 +44,8 @@ extension CallerView {
     /// The objects that those parts change, each once.
     package func objects(of id: Revision, in environment: EnvironmentID) -> [ChangedObject] {
         var seen: Set<ChangedObject> = []
-        return self.parts(of: id, in: environment).map(\.object).filter { seen.insert($0).inserted }
+        let parts = self.parts(of: id, in: environment)
+        return parts.map(Claims(of: parts).object).filter { seen.insert($0).inserted }
     }
 
     /// The plan of an open proposal, or of the first parts of its change set.

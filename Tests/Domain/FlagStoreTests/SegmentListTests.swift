@@ -1,4 +1,3 @@
-import Advice
 import FlagStore
 import Flags
 import PropertyTestKit

@@ -73,6 +73,28 @@ struct EffectTests {
         }
     }
 
+    @Test func archivingADraftLeavesCallersToTheirDefault() throws {
+        let admin = try Acme.start()
+        try admin.run("flag create pay")
+        let effect = try admin.run("flag archive pay")["effects"].single()
+        #expect(effect["kind"] == "change" && effect["message"].string.contains("default"))
+    }
+
+    @Test func aViewersDiffHasTheWarningsOfApply() throws {
+        let admin = try Acme.start()
+        try admin.run("flag create pay --on")
+        try admin.run("flag rollout pay 20 --at 1h")
+        let file: JSON = [
+            "flags": [
+                ["key": "pay", "enabled": true, "status": "active", "rollout_percentage": 50]
+            ]
+        ]
+        let compared = try admin.addMember("vic", role: "viewer")
+            .send("POST", "\(Acme.production)/apply?compare", file)["warnings"]
+        let planned = try admin.send("POST", "\(Acme.production)/apply?dry_run", file)["warnings"]
+        #expect(compared == planned && compared.description.contains("this stops"))
+    }
+
     @Test func aWarningNamesARepeatedOption() throws {
         let admin = try Acme.startWithPay()
         let outcome = try admin.outcome(

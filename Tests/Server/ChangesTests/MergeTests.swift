@@ -120,6 +120,44 @@ struct MergeTests {
     }
 
     @Test(arguments: Self.pairs.indices, [false, true])
+    func aScheduleKeepsOneThatIsAddedBeforeIt(pair: Int, isReversed: Bool) throws {
+        // An override is not planned on other schedules, and is stopped if it would pass their exception.
+        let edits = Self.edits(pair, isReversed || pair == 7)
+        try self.run("\(edits[0]) --at 2h")
+        let warnings = try self.admin.command("\(edits[1]) --at 1h").error
+        #expect(!warnings.contains("stops") && !warnings.contains("replaces"), "\(warnings)")
+        // These are planned on both.
+        try self.run("flag on pay --user zoe --at 3h", "segment add beta u9 --at 3h")
+        self.admin.cluster.skip(.seconds(3 * 3_601))
+        try self.admin.cluster.wait(for: "the schedules") { try self.waitingConflicts().isEmpty }
+        try self.expectBoth(pair)
+        #expect(try self.served(["--user zoe", "--user u9"]) == [true, true])
+    }
+
+    @Test func aCancelledEditOfAListDoesNotComeWithALaterOne() throws {
+        let id = try self.admin.run("segment add beta u2 --at 1h")["id"]
+        #expect(
+            try self.admin.command("segment add beta u3 --at 2h").error.contains("replaces")
+                == false
+        )
+        #expect(try self.admin.command("schedule cancel \(id)").error.contains("this stops"))
+        self.admin.cluster.skip(.seconds(2 * 3_601))
+        #expect(try self.served(["--user u2"]) == [false])
+    }
+
+    @Test func theRemovalOfAnIDNamesTheScheduleThatAddsIt() throws {
+        let id = try self.admin.run("segment add beta u2 --at 1h")["id"]
+        #expect(try self.admin.command("segment remove beta u2").error.contains("cancel \(id)"))
+    }
+
+    @Test func twoProposalsStartOneList() throws {
+        let (ana, eva) = (try self.admin.addMember("ana"), try self.admin.addMember("eva"))
+        let ids = try ["a", "b"].map { try ana.run("segment add new \($0) --propose")["id"] }
+        for id in ids { try eva.run("proposal approve \(id) --yes") }
+        #expect(try Set(eva.run("segment get new")["included"].array.map(\.string)) == ["a", "b"])
+    }
+
+    @Test(arguments: Self.pairs.indices, [false, true])
     func anUndoKeepsALaterEdit(pair: Int, isReversed: Bool) throws {
         let (edits, users) = (
             Self.edits(pair, isReversed), Self.pairs[pair].on + Self.pairs[pair].off

@@ -20,6 +20,19 @@ struct ProposalTests {
         }
     }
 
+    @Test func theStopOfAnExperimentNeedsAnApprovalWithoutAWinnerToo() throws {
+        let admin = try Acme.start()
+        let (ana, eva) = (try admin.addMember("ana"), try admin.addMember("eva"))
+        try admin.run("flag create pay --on --rollout 30")
+        try admin.run("experiment start pay --goal conversion")
+        try admin.requireApproval()
+        #expect(try ana.refusal("experiment stop pay").contains("approv"))
+        let id = try ana.run("experiment stop pay --propose")["revision"]
+        #expect(try eva.output("proposal show \(id) -o table").contains("without a winner"))
+        try eva.run("proposal approve \(id) --yes")
+        #expect(try admin.flag("pay")["rollout_percentage"] == 30)
+    }
+
     @Test func aRepeatedProposalNamesTheFirst() throws {
         let admin = try Acme.startWithPay()
         let propose = "flag rollout pay 50 --propose"

@@ -58,7 +58,7 @@ struct ServedValueTests {
         )
         #expect(
             try developer.send("POST", "\(Acme.flags)/soon/archive")["effects"].each("kind") == [
-                "unchanged"
+                "change"
             ]
         )
     }

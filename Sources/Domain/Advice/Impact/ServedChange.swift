@@ -24,12 +24,9 @@ package enum ServedChange: Int, Sendable {
             // The off variation itself was changed.
             self = was ? .loss : .gain
         } else {
-            // The default in the code is taken to be the off value of a new flag, and `false` for a draft.
+            // The default in the code is taken to be the off value of a new flag, and of a draft that browsers come to see.
             let isUnused =
-                before.map {
-                    $0.status == .draft
-                        && ($0.isArchived == after?.isArchived || old ?? new == false)
-                } ?? true
+                before.map { $0.status == .draft && $0.isArchived == after?.isArchived } ?? true
             self = isUnused && (old == nil || new == nil) ? .same : .change
         }
     }

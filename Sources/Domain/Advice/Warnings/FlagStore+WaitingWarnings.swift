@@ -55,23 +55,31 @@ extension FlagStore {
         show: (Timestamp) -> Phrase
     ) -> [Phrase] {
         guard let waiting = self.claims(of: organization) else { return [] }
-        let own = Claims(of: change.parts.lazy.filter(\.isAllowed))
+        let own = Claims(of: change.parts.lazy.filter(\.isAllowed)).joined
         let conflicts = Dictionary(
             uniqueKeysWithValues: self.conflicts(in: organization, with: change.effects)
         )
-        return waiting.sorted { $0.key < $1.key }.compactMap { id, claims -> Phrase? in
+        return waiting.sorted { $0.key < $1.key }.compactMap { id, stated -> Phrase? in
+            let claims = stated.joined
             guard change.obstacles[id] == nil, let stored = self.changeSet(id, of: organization)
             else { return nil }
             let set = stored.set
             var name: Phrase { stored.set.name(show: show) }
             if let mine = change.at, let theirs = set.at {
-                if mine < theirs,
+                let isCarried =
+                    mine < theirs && !set.source.isEmpty && conflicts[id] == nil
+                    && self.cluster.format >= FormatLevel.fifth
+                if mine < theirs, !isCarried,
                     let conflict = self.conflict(of: stored, withUnplanned: change.effects)
                 {
                     return .stopsSchedule(name, conflict.object)
                 }
-                // The switch has planned on the results of the earlier set.
-                if mine >= theirs, change.source == ChangeSet.switchSource { return nil }
+                // These have planned on the results of the earlier set.
+                if mine >= theirs,
+                    [ChangeSet.switchSource, ChangeSet.listSource].contains(change.source)
+                {
+                    return nil
+                }
                 guard let object = own.sharedObject(with: claims, among: FlagPatch.lists) else {
                     return nil
                 }
@@ -81,10 +89,17 @@ extension FlagStore {
                     source.isEmpty
                     && later.objects[object].map { $0.isEdit && !$0.fields.contains(.release) }
                         == true
-                return (isMerged ? Phrase.editsCombined : .laterReplaces)(name, object.phrase)
+                return (isMerged || isCarried ? Phrase.editsCombined : .laterReplaces)(
+                    name,
+                    object.phrase
+                )
             }
             guard let conflict = conflicts[id] else {
-                guard change.at == nil, change.proposer == nil, set.at != nil else { return nil }
+                guard change.at == nil, change.proposer == nil else { return nil }
+                if self.addsException(change.effects, against: stored) {
+                    return .exceptionHolds(name)
+                }
+                guard set.at != nil else { return nil }
                 return own.sharedObject(with: claims).map {
                     .stillRuns(name, $0.phrase, Phrase.cancelCommand(id))
                 }
@@ -138,6 +153,10 @@ extension ChangeSet {
 
 extension Phrase {
     fileprivate static let blocks = Phrase(en: "this stops {0}: {1}", es: "esto detiene {0}: {1}")
+    fileprivate static let exceptionHolds = Phrase(
+        en: "this exception also holds against {0}, which will turn the flag on for more users",
+        es: "esta excepción también vale frente a {0}, que encenderá el flag para más usuarios"
+    )
     fileprivate static let unblocks = Phrase(en: "this unblocks {0}", es: "esto desbloquea {0}")
     fileprivate static let nextStepOf = Phrase(
         en: "the next step of the release of {0}",

@@ -25,6 +25,9 @@ package struct Claims: Sendable {
     /// The segments and prerequisites that its parts name; reviewers approve the segments as they are.
     private(set) var used: Set<ChangedObject> = []
 
+    /// For each part of a segment that it changes, that segment.
+    private var wholes: [ChangedObject: ChangedObject] = [:]
+
     package init(of parts: some Sequence<ChangePart>) {
         let singles = parts.lazy.flatMap { part in
             part.command.singleChanges.map { ChangePart($0, basedOn: part.basedOn) }
@@ -43,7 +46,9 @@ package struct Claims: Sendable {
                 claim.stated.insert(.archived)
                 claim.overrides.insert(Override.Place(level: level, subject: subject))
             case .createFlag, .restoreFlag: claim.stated = FieldSet(Flag.Field.inOrder)
-            case .putSegment: break
+            case .putSegment(let place, let segment):
+                guard case let key = segment.wholeKey, key != segment.key else { break }
+                self.wholes[part.object] = ChangedObject(.segment, key, in: place.environment)
             case .archiveFlag:
                 claim.stated = claim.stated.union(Flag.evaluatedFields)
                 claim.endsOff = true
@@ -63,7 +68,31 @@ package struct Claims: Sendable {
             }
             self.objects[part.object] = claim
             self.used.formUnion(part.objectsRead.dropFirst())
+            // The removal of a part follows the change of its segment.
+            if case .removeSegment(let place, let key) = part.command,
+                let name = SegmentDefinition.wholeKey(ofPart: key),
+                case let whole = ChangedObject(.segment, name, in: place.environment),
+                self.objects[whole] != nil
+            {
+                self.wholes[part.object] = whole
+            }
         }
+    }
+
+    /// The claims with each segment in place of its parts, as format level 5 compares them.
+    package var joined: Claims {
+        var claims = self
+        for (part, whole) in self.wholes {
+            let isEdit = claims.objects.removeValue(forKey: part)?.isEdit ?? false
+            let isKnown = claims.objects[whole]?.isEdit ?? false
+            claims.objects[whole] = Claim(isEdit: isEdit || isKnown)
+        }
+        return claims
+    }
+
+    /// The object of one of its parts in `joined`.
+    package func object(of part: ChangePart) -> ChangedObject {
+        self.wholes[part.object] ?? part.object
     }
 
     /// Whether the set changes or names one of some objects.
@@ -146,66 +175,6 @@ extension Claims.Claim {
             to: row.after.targeting.overrides
         )
         return (removed + set).contains { self.overrides.contains($0.place) }
-    }
-}
-
-/// A change that was made, as far as it can conflict with a waiting one.
-struct Alteration {
-    let object: ChangedObject
-    let actor: String
-    let revision: Revision
-    /// `nil` unless the object is a flag.
-    var row: HistoryRow?
-    /// `nil` for a flag.
-    private var objectRow: ObjectHistoryRow?
-
-    init?(_ effect: Effect) {
-        switch effect {
-        case .flag(let row):
-            let key = row.after.key.rawValue
-            self.object = ChangedObject(.flag, key, in: row.environment.environment)
-            (self.actor, self.revision, self.row) = (row.actor, row.revision, row)
-        case .history(let row):
-            guard let kind = ChangedObject.Kind(rawValue: row.kindName) else { return nil }
-            self.object = ChangedObject(
-                kind,
-                row.subject,
-                in: kind == .segment ? row.environment : ""
-            )
-            (self.actor, self.revision, self.objectRow) = (row.actor, row.revision, row)
-        default: return nil
-        }
-    }
-
-    /// The versions of a segment that was edited.
-    var segments: (before: Segment, after: Segment)? {
-        guard self.object.kind == .segment, let row = self.objectRow, row.action == .update,
-            let before = try? Segment(document: row.before),
-            let after = try? Segment(document: row.after)
-        else { return nil }
-        return (before, after)
-    }
-
-    var conflict: ChangeConflict {
-        ChangeConflict(
-            kind: self.object.kind.rawValue,
-            environment: self.object.environment,
-            subject: self.object.subject,
-            actor: self.actor,
-            revision: self.revision
-        )
-    }
-}
-
-extension [Alteration] {
-    /// The conflict with all changes of one object, of which there is at least one.
-    var conflict: ChangeConflict {
-        let last = self[self.endIndex - 1]
-        var conflict = last.conflict
-        if let before = self[0].row?.before, let after = last.row?.after {
-            conflict.fields = after.changedFields(since: before).map(\.rawValue)
-        }
-        return conflict
     }
 }
 

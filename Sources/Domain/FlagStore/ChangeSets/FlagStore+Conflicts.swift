@@ -22,18 +22,22 @@ extension FlagStore {
 
     /// Stores a waiting set with other parts.
     private mutating func replaceParts(of stored: StoredChangeSet) -> [Effect] {
-        let (set, known) = (
-            stored.set, self.changeSets[stored.set.organization, stored.set.id]?.portions ?? []
-        )
-        var (effects, offset): ([Effect], Int) = ([], 0)
-        for (parts, old) in zip(stored.portions, known) {
+        let set = stored.set
+        let known = self.changeSets[set.organization, set.id]?.portions ?? []
+        // The record store knows portions by their offsets.
+        let keepsOffsets = known.map(\.count) == stored.portions.map(\.count)
+        var effects: [Effect] =
+            (keepsOffsets ? [] : [.changeSetForgotten(set.id)]) + [.changeSet(set)]
+        var offset = 0
+        for (index, parts) in stored.portions.enumerated() {
             var portion = ChangeSetPortion(organization: set.organization, offset: UInt32(offset))
             portion.parts = parts
             offset += parts.count
-            if parts != old { effects.append(.changeSetPortion(portion, of: set.id)) }
+            guard !keepsOffsets || parts != known[index] else { continue }
+            effects.append(.changeSetPortion(portion, of: set.id))
         }
         self.changeSets.replaceParts(of: stored)
-        return effects + [.changeSet(set)]
+        return effects
     }
 
     /// The waiting change sets that conflict with effects, by ascending ID.
@@ -53,7 +57,8 @@ extension FlagStore {
         of effects: [Effect]
     ) -> (conflicts: [(id: Revision, conflict: ChangeConflict)], merged: [StoredChangeSet]) {
         guard let waiting = self.changeSets.claims[organization] else { return ([], []) }
-        let changes = Dictionary(grouping: effects.compactMap(Alteration.init), by: \.object)
+        let merges = self.rules.mergesWaitingChanges
+        let changes = effects.alterations(joiningSegments: merges)
         guard !changes.isEmpty else { return ([], []) }
         let applied = effects.appliedChangeSet
         let segments = changes.filter { $0.key.kind == .segment }.flatMap(\.value).map {
@@ -72,9 +77,9 @@ extension FlagStore {
         let found = order.sorted(by: <).compactMap {
             _,
             id -> (id: Revision, conflict: ChangeConflict)? in
-            guard let stored = self.changeSets[organization, id], let claims = waiting[id] else {
-                return nil
-            }
+            guard let stored = self.changeSets[organization, id],
+                let claims = merges ? waiting[id]?.joined : waiting[id]
+            else { return nil }
             let set = stored.set
             let isReviewed = set.isReviewed
             // The smaller side is searched, so that neither a large set nor many sets cost much.
@@ -83,8 +88,13 @@ extension FlagStore {
                 ? changes.keys.filter { claims.objects[$0] != nil } : Array(claims.objects.keys)
             let shared = objects.flatMap { changes[$0] ?? [] }
             let areSchedules = applied?.at != nil && set.at != nil
+            var rebased = stored
+            var isMerged = false
             if let applied, areSchedules {
-                if (applied.createdAt, applied.id) > (set.plannedAt, id),
+                isMerged =
+                    merges && set.lacksResults(of: applied)
+                    && merge.carry(shared, into: &rebased, claims).isEmpty
+                if !isMerged, (applied.createdAt, applied.id) > (set.plannedAt, id),
                     let conflict = self.conflict(of: stored, withUnplanned: effects)
                 {
                     return (id, conflict)
@@ -94,18 +104,18 @@ extension FlagStore {
                     applied.createdAt < set.createdAt
                     && segments.allSatisfy { claims.used.contains($0.change.object) }
                 if applied.isApproved || !isReviewed || wasShown {
+                    if rebased.portions != stored.portions { merged.append(rebased) }
                     // A schedule between the two, with which a switch was planned, can have stopped.
-                    guard set.isSwitch else { return nil }
-                    return self.conflict(of: stored, passing: shared, isPlanned: true).map {
+                    guard set.isSwitch, !isMerged else { return nil }
+                    return self.conflict(of: stored, passingPlanned: shared, merged: merged).map {
                         (id, $0)
                     }
                 }
             }
-            var rebased = stored
-            var conflicts: [ChangeConflict]
-            if self.rules.mergesWaitingChanges, !areSchedules {
+            var conflicts: [ChangeConflict] = []
+            if merges, !areSchedules {
                 conflicts = merge.carry(shared, into: &rebased, claims)
-            } else {
+            } else if !isMerged {
                 conflicts = shared.compactMap { claims.conflict(with: $0, isReviewed: isReviewed) }
                 if conflicts.isEmpty, let conflict = self.conflict(of: stored, passing: shared) {
                     conflicts = [conflict]
@@ -152,6 +162,14 @@ extension [Effect] {
     func followed(by later: [Effect]) -> [Effect] {
         let count = self.count - (self.appliedChangeSet == nil ? 0 : 1)
         return self[..<count] + later + self[count...]
+    }
+
+    /// Their changes, by object.
+    func alterations(joiningSegments joins: Bool) -> [ChangedObject: [Alteration]] {
+        Dictionary(
+            grouping: self.compactMap(Alteration.init).map { joins ? $0.joined : $0 },
+            by: \.object
+        )
     }
 
     /// The objects that these effects change.

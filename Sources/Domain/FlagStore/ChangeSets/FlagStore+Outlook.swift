@@ -12,6 +12,10 @@ package struct Outlook: Sendable {
     private let origin: SharedStore
     /// The parts that have run; each needs a revision of its own, which is also the ID of a release.
     private var count: UInt64 = 0
+    /// The sets that have run, each with the merge of its changes into those that were planned without it.
+    private var runs:
+        [(set: ChangeSet, changes: [ChangedObject: [Alteration]], merge: WaitingMerge)] = []
+    private var budget = MergeBudget()
 
     /// The present state.
     package init(_ present: SharedStore) { (self.origin, self.shared) = (present, present) }
@@ -33,12 +37,14 @@ package struct Outlook: Sendable {
         for parts: [ChangePart]?
     ) {
         self.init(present)
-        var objects = Set(earlier.isEmpty ? [] : parts?.flatMap(\.objectsRead) ?? [])
+        var objects = Set(
+            earlier.isEmpty ? [] : parts?.flatMap { $0.objectsRead + $0.segmentObjects } ?? []
+        )
         let relevant = earlier.reversed().map { stored in
             let own = stored.parts.reversed().filter { part in
                 guard parts != nil else { return true }
                 guard objects.contains(part.object) else { return false }
-                objects.formUnion(part.objectsRead)
+                objects.formUnion(part.objectsRead + part.segmentObjects)
                 return true
             }
             return (stored.set, Array(own.reversed()))
@@ -61,6 +67,26 @@ package struct Outlook: Sendable {
         return ChangePart(command)
     }
 
+    /// Parts of a waiting set, as they will run after the earlier schedules.
+    package func rebased(_ parts: [ChangePart], of set: ChangeSet) -> [ChangePart] {
+        var outlook = self
+        return outlook.merged(parts, of: set).map { self.rebased($0, source: set.source) }
+    }
+
+    /// The parts with the edits of the earlier schedules that were added after their set.
+    private mutating func merged(_ parts: [ChangePart], of set: ChangeSet) -> [ChangePart] {
+        var stored = StoredChangeSet(set, portions: [parts])
+        for index in self.runs.indices where set.lacksResults(of: self.runs[index].set) {
+            guard !self.budget.isSpent else { break }
+            let claims = Claims(of: stored.parts).joined
+            let changes = claims.objects.keys.flatMap { self.runs[index].changes[$0] ?? [] }
+            self.runs[index].merge.budget = self.budget
+            _ = self.runs[index].merge.carry(changes, into: &stored, claims)
+            self.budget = self.runs[index].merge.budget
+        }
+        return Array(stored.parts)
+    }
+
     /// Runs parts of a set, and returns their effects; `nil` if they would fail.
     package mutating func run(_ parts: [ChangePart], of set: ChangeSet) -> [Effect]? {
         let next = Revision(self.present.applied.rawValue + self.count + 1)
@@ -70,6 +96,7 @@ package struct Outlook: Sendable {
         else {
             return nil
         }
+        let parts = self.merged(parts, of: set)
         var run = ChangeSetRun(
             parts.count,
             of: set.organization,
@@ -86,6 +113,11 @@ package struct Outlook: Sendable {
         }
         self.shared = SharedStore(run.store)
         self.count += UInt64(parts.count)
+        if self.present.rules.mergesWaitingChanges {
+            self.runs.append(
+                (set, all.alterations(joiningSegments: true), WaitingMerge(in: run.store))
+            )
+        }
         return all
     }
 }
@@ -119,12 +151,15 @@ extension FlagStore {
         let organization = earlier.set.organization
         guard earlier.set.at != nil else { return [] }
         let own = self.changeSets.claims[organization]?[earlier.set.id] ?? Claims(of: earlier.parts)
+        let joined = { (claims: Claims) in self.rules.mergesWaitingChanges ? claims.joined : claims
+        }
+        let whole = joined(own)
         return self.schedules(of: organization).compactMap { later in
             // Plans leave out a set from the moment of its conflict.
             guard earlier.set.runsBefore(later.set),
                 earlier.set.conflict.map({ later.set.id < $0.revision }) ?? true,
                 let claims = self.changeSets.claims[organization]?[later.set.id],
-                let (object, isShaped) = claims.reliance(on: own, under: self.rules),
+                let (object, isShaped) = joined(claims).reliance(on: whole, under: self.rules),
                 self.wasShown(earlier.set, in: later.set)
             else { return nil }
             return (

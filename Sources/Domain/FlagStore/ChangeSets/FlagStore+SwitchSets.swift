@@ -1,9 +1,10 @@
+internal import BanderaReleases
 package import Flags
 internal import Merging
 
-/// A scheduled switch states whole lists, with the results of the schedules before it, so it runs only after exactly those.
+/// A scheduled switch or edit of a list states whole lists, with the results of the schedules on which it was planned.
 extension FlagStore {
-    /// The conflict of such a set with the effects of an earlier schedule that its plan did not have.
+    /// The conflict of such a set with the effects of an earlier schedule that its plan did not have, unless they are merged.
     package func conflict(
         of stored: StoredChangeSet,
         withUnplanned effects: [Effect]
@@ -14,7 +15,16 @@ extension FlagStore {
         guard stored.set.isSwitch else { return nil }
         let claims = Claims(of: stored.parts)
         return changes.lazy.compactMap { change in
-            claims.conflict(with: change, isReviewed: false).flatMap {
+            // Its share or its lists would be for other groups than those that its answer named.
+            if let claim = claims.objects[change.object], let row = change.row, !claim.endsOff,
+                !claim.stated.isDisjoint(with: FlagPatch.lists.union([.rollout])),
+                row.before.map(row.after.changedFields(since:))?.contains(
+                    where: FlagPatch.lists.contains
+                ) == true
+            {
+                return [change].conflict
+            }
+            return claims.conflict(with: change, isReviewed: false).flatMap {
                 stored.changesLists(of: change.row?.after) ? $0 : nil
             }
         }.first
@@ -48,11 +58,36 @@ extension FlagStore {
         }.min { $0.revision < $1.revision }
     }
 
-    /// Whether such a set would make changes of an earlier one.
+    /// The same for a switch that was planned on the changes, and on the schedules that still come before it.
+    ///
+    /// - Parameter merged: those of the schedules that have other parts after the changes.
+    func conflict(
+        of stored: StoredChangeSet,
+        passingPlanned changes: [Alteration],
+        merged: [StoredChangeSet]
+    ) -> ChangeConflict? {
+        guard self.conflict(of: stored, passing: changes, isPlanned: true) != nil else {
+            return nil
+        }
+        let earlier = self.schedules(of: stored.set.organization).prefix {
+            $0.set.id != stored.set.id
+        }
+        .map { old in merged.first { $0.set.id == old.set.id } ?? old }
+        let all = StoredChangeSet(stored.set, portions: (earlier + [stored]).flatMap(\.portions))
+        return self.conflict(of: all, passing: changes, isPlanned: true)
+    }
+
+    /// Whether a set would make changes of an earlier one, or give a share to other groups without it.
     func repeats(_ earlier: StoredChangeSet, with claims: Claims, in later: StoredChangeSet) -> Bool
     {
-        guard self.movesGroups, later.set.isSwitch,
-            (earlier.set.plannedAt, earlier.set.id) < (later.set.createdAt, later.set.id),
+        guard self.movesGroups,
+            (earlier.set.plannedAt, earlier.set.id) < (later.set.createdAt, later.set.id)
+        else { return false }
+        if self.shapesShare(earlier, in: later) { return true }
+        guard later.set.source != ChangeSet.listSource else {
+            return Claims(of: later.parts).joined.sharedObject(with: claims.joined) != nil
+        }
+        guard later.set.isSwitch,
             let object = Claims(of: later.parts).sharedObject(
                 with: claims,
                 among: FlagPatch.lists.union([.rollout])
@@ -63,6 +98,25 @@ extension FlagStore {
             environment: object.environment
         )
         return later.changesLists(of: self.flag(place, FlagKey(object.subject))?.flag)
+    }
+
+    /// Whether a set changes the groups of a flag whose share a later one sets.
+    private func shapesShare(_ earlier: StoredChangeSet, in later: StoredChangeSet) -> Bool {
+        let claims = self.changeSets.claims[later.set.organization]?[later.set.id]
+        let parts = earlier.parts.filter {
+            guard let claim = claims?.objects[$0.object] else { return false }
+            return claim.stated.contains(.rollout) && !claim.endsOff
+        }
+        return Dictionary(grouping: parts, by: \.object).contains { object, parts in
+            guard
+                let flag = parts[0].place.flatMap({ self.flag($0, FlagKey(object.subject)) })?.flag
+            else { return false }
+            let own = later.parts.filter { $0.object == object }
+            let groups = [flag, flag.stating(parts, of: earlier.set)].map {
+                FlagGroups($0.stating(own, of: later.set)).groups.map(\.condition.key)
+            }
+            return groups[0] != groups[1]
+        }
     }
 }
 
@@ -81,10 +135,17 @@ extension StoredChangeSet {
 extension ChangeSet {
     /// The source of the sets that turn a flag on or off.
     package static let switchSource = "switch"
+    /// The source of the sets that add IDs to a segment, or remove them.
+    package static let listSource = "list"
     /// The source of promotions.
     package static let promotionSource = "promote"
 
     var isSwitch: Bool { self.source == Self.switchSource }
+
+    /// Whether it was planned on earlier schedules, before this one was added.
+    func lacksResults(of earlier: ChangeSet) -> Bool {
+        !self.source.isEmpty && (earlier.createdAt, earlier.id) > (self.plannedAt, self.id)
+    }
 
     /// The time of its first submission, before anybody moved it or took it over.
     var plannedAt: Timestamp { self.firstCreatedAt ?? self.createdAt }

@@ -1,12 +1,14 @@
 internal import Flags
 
 /// Bounds the merges of one log entry, in about the time that one ID of a segment takes; the changes beyond it conflict by field.
-struct MergeBudget {
+struct MergeBudget: Sendable {
     private static let unitsMax = 60_000
     /// The cost of any merge.
     private static let fixedUnits = 100
 
     private var units = Self.unitsMax
+
+    var isSpent: Bool { self.units < Self.fixedUnits }
 
     /// - Parameter steps: the number of earlier schedules that are applied to the flag first.
     mutating func spend(on flag: Flag, steps: Int = 0) -> Bool {
@@ -27,6 +29,9 @@ struct MergeBudget {
                 + segment.rules.joined().reduce(0) { $0 + $1.values.count }
         )
     }
+
+    /// For a set whose parts are all stored again.
+    mutating func spend(on set: ChangeSet) -> Bool { self.spend(set.count + Int(set.bytes / 256)) }
 
     private mutating func spend(_ units: Int) -> Bool {
         guard units + Self.fixedUnits <= self.units else { return false }

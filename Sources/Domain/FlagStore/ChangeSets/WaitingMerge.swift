@@ -5,7 +5,7 @@ internal import Merging
 /// Carries one change into the waiting sets that edit other elements of its flags and segments.
 ///
 /// It takes the sets in the order in which they run, because most were planned on the results of earlier schedules.
-struct WaitingMerge {
+struct WaitingMerge: Sendable {
     /// The parts of an earlier schedule for one object, before and after the merge.
     private struct Step {
         let set: ChangeSet
@@ -13,8 +13,10 @@ struct WaitingMerge {
         let new: [ChangePart]
     }
 
+    var budget = MergeBudget()
     private let store: FlagStore
-    private var budget = MergeBudget()
+    /// The segments before and after the change, once a merge has needed them.
+    private var segments: [ChangedObject: (before: SegmentVersion, after: SegmentVersion)] = [:]
     private var steps: [ChangedObject: [Step]] = [:]
     /// The bytes of the organization's unfinished sets, once a merge has needed them.
     private var unfinishedBytes: Int?
@@ -23,7 +25,7 @@ struct WaitingMerge {
 
     /// Gives a set the parts that keep both edits, and returns the conflicts that remain.
     ///
-    /// - Parameter changes: those of the objects that the set claims.
+    /// - Parameter changes: those of the objects that the set claims; both have whole segments.
     mutating func carry(
         _ changes: [Alteration],
         into stored: inout StoredChangeSet,
@@ -32,8 +34,8 @@ struct WaitingMerge {
         let changed = Dictionary(grouping: changes, by: \.object)
         guard !changed.isEmpty else { return [] }
         let own = Dictionary(
-            grouping: stored.parts.filter { changed[$0.object] != nil },
-            by: \.object
+            grouping: stored.parts.filter { changed[claims.object(of: $0)] != nil },
+            by: claims.object
         )
         var merged: [ChangedObject: [ChangePart]] = [:]
         var conflicts: [ChangeConflict] = []
@@ -56,7 +58,7 @@ struct WaitingMerge {
         }
         guard conflicts.isEmpty else { return conflicts }
         let rewritten = merged.filter { own[$0] != $1 }
-        guard rewritten.isEmpty || self.rewrite(&stored, with: rewritten) else {
+        guard rewritten.isEmpty || self.rewrite(&stored, with: rewritten, claims) else {
             return rewritten.keys.compactMap { changed[$0]?.conflict }
         }
         for (object, new) in merged where stored.set.at != nil {
@@ -146,6 +148,11 @@ struct WaitingMerge {
             )
         else { return true }
         let result = after.stating(parts, of: set)
+        if set.isSwitch, result.targeting.rules.contains(where: \.isMovedList),
+            self.store.listsCompanyInVain(result, of: set.organization, after: after, since: before)
+        {
+            return false
+        }
         let turnsOn =
             result.isServing
             && !self.steps(before: set, of: changes[0].object)
@@ -157,9 +164,10 @@ struct WaitingMerge {
             // It must not turn the flag on for users whom it has not named.
             return set.isMergeable ? !new.exceeds(old) : new.onlyStops(since: old)
         }
-        // A promotion raises no share of its target, and gives none to other users.
+        // A promotion raises no share of its target, gives none to other users, and takes none that is new.
         return result.yielding(to: new.lowered(since: old), of: new).targeting == result.targeting
             && (after.rollout <= before.rollout || result.hasOnlyShares(of: [after]))
+            && (after.hasOnlyShares(of: [before]) || new.isKept(by: FlagShares(result)))
     }
 
     /// Whether a merge may settle the conflicts by field; it cannot see a value that a set states without changing it.
@@ -193,20 +201,57 @@ struct WaitingMerge {
         of set: ChangeSet,
         after changes: [Alteration]
     ) -> [ChangePart]? {
-        guard parts.count == 1, case .putSegment(let place, let mine) = parts[0].command,
-            self.budget.spend(on: mine),
-            var base = changes.first?.segments?.before.definition,
-            var theirs = changes.last?.segments?.after.definition
+        let object = changes[0].object
+        guard let place = parts.first?.place else { return nil }
+        var (base, theirs) = self.versions(around: changes, in: place)
+        var edited = parts.map(\.object.subject) + changes.map(\.storedSubject)
+        for step in self.steps(before: set, of: object) {
+            (base, theirs) = (base.applying(step.old), theirs.applying(step.new))
+            edited += step.new.map(\.object.subject)
+        }
+        var mine = base.applying(parts)
+        // Each ID has one part, so the parts that nobody has edited cost nothing.
+        let isExcerpt = [base, theirs, mine].allSatisfy(\.isDivided)
+        if isExcerpt {
+            let keys = Set(edited)
+            (base, theirs, mine) = (
+                base.excerpt(of: keys), theirs.excerpt(of: keys), mine.excerpt(of: keys)
+            )
+        }
+        guard let own = mine.whole, let other = theirs.whole,
+            mine.isDivided
+                || parts.allSatisfy({ $0.object == object || mine[$0.object.subject] == nil }),
+            // IDs are added to a new list as to an empty one.
+            base.whole != nil || set.source == ChangeSet.listSource,
+            self.budget.spend(on: own.included.count < other.included.count ? other : own)
         else { return nil }
-        if let step = self.steps(before: set, of: changes[0].object).last {
-            guard case .putSegment(_, let old) = step.old.last?.command,
-                case .putSegment(_, let new) = step.new.last?.command
-            else { return nil }
-            (base, theirs) = (old, new)
+        let merge = SegmentMerge(
+            mine: own,
+            theirs: other,
+            base: base.whole ?? SegmentDefinition(key: own.key, attribute: own.attribute)
+        )
+        guard merge.overlap == .none, let root = theirs[object.subject]?.definition,
+            let new = try? merge.merged.changes(in: place, isExcerpt: isExcerpt, { theirs[$0] })
+        else { return nil }
+        return (new.isEmpty ? [.putSegment(place, root)] : new.map(\.command)).map {
+            ChangePart($0, basedOn: parts[0].basedOn)
         }
-        return self.store.segment(merging: mine, with: theirs, since: base).map {
-            [ChangePart(.putSegment(place, $0), basedOn: parts[0].basedOn)]
-        }
+    }
+
+    /// A segment before and after its changes, whether or not the state has them.
+    private mutating func versions(
+        around changes: [Alteration],
+        in place: EnvironmentID
+    ) -> (before: SegmentVersion, after: SegmentVersion) {
+        let object = changes[0].object
+        if let known = self.segments[object] { return known }
+        var before = SegmentVersion(object.subject) { self.store.segment(place, $0) }
+        var after = before
+        let rows = changes.compactMap(\.segments)
+        for row in rows { after[row.key] = row.after }
+        for row in rows.reversed() { before[row.key] = row.before }
+        self.segments[object] = (before, after)
+        return (before, after)
     }
 
     /// The earlier schedules on whose results a set was planned; one without a source was written for the present.
@@ -220,30 +265,27 @@ struct WaitingMerge {
     /// Replaces the parts of some objects, unless the set would exceed a limit.
     private mutating func rewrite(
         _ stored: inout StoredChangeSet,
-        with parts: [ChangedObject: [ChangePart]]
+        with parts: [ChangedObject: [ChangePart]],
+        _ claims: Claims
     ) -> Bool {
-        let old = stored.parts.filter { parts[$0.object] != nil }
+        let old = stored.parts.filter { parts[claims.object(of: $0)] != nil }
         let growth =
             parts.values.joined().reduce(0) { $0 + $1.command.listBytes }
             - old.reduce(0) { $0 + $1.command.listBytes }
-        var (result, open) = (stored, parts)
-        if Dictionary(grouping: old, by: \.object).allSatisfy({ parts[$0]?.count == $1.count }) {
-            for (index, portion) in stored.portions.enumerated() {
-                result.replacePortion(
-                    at: index,
-                    with: portion.map { open[$0.object]?.removeFirst() ?? $0 }
-                )
-            }
-        } else {
-            // The record store knows portions by their offsets, and divides large ones.
-            let new = stored.parts.flatMap {
-                parts[$0.object] == nil ? [$0] : open.removeValue(forKey: $0.object) ?? []
-            }
-            guard stored.set.bytes <= ChangeSetLimits.portionBytes, stored.portions.count == 1,
-                new.count <= ChangeSetLimits.portionPartsMax
-            else { return false }
-            result.replacePortion(at: 0, with: new)
+        let keepsPlaces = Dictionary(grouping: old, by: claims.object).allSatisfy {
+            parts[$0]?.count == $1.count
         }
+        guard keepsPlaces || self.budget.spend(on: stored.set) else { return false }
+        var open = parts
+        let portions = stored.portions.map { portion in
+            portion.flatMap { part -> [ChangePart] in
+                let object = claims.object(of: part)
+                guard let rest = open[object] else { return [part] }
+                open[object] = keepsPlaces ? Array(rest.dropFirst()) : []
+                return keepsPlaces ? Array(rest.prefix(1)) : rest
+            }
+        }
+        var result = StoredChangeSet(stored.set, portions: portions.filter { !$0.isEmpty })
         let all =
             self.unfinishedBytes
             ?? self.store.changeSets.unfinished(of: stored.set.organization).reduce(0) {
@@ -259,19 +301,5 @@ struct WaitingMerge {
         for portion in result.portions { result.set.summarize(portion) }
         (stored, self.unfinishedBytes) = (result, all + growth)
         return true
-    }
-}
-
-extension FlagStore {
-    /// A waiting edit of a segment after another; `nil` if they meet, or if the result is invalid.
-    func segment(
-        merging mine: SegmentDefinition,
-        with theirs: SegmentDefinition,
-        since base: SegmentDefinition
-    ) -> SegmentDefinition? {
-        let merge = SegmentMerge(mine: mine, theirs: theirs, base: base)
-        guard merge.overlap == .none, (try? merge.merged.validate(at: self.evaluationLevel)) != nil
-        else { return nil }
-        return merge.merged
     }
 }

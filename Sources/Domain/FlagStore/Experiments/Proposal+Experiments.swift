@@ -2,13 +2,16 @@ package import BanderaReleases
 package import Flags
 
 extension Proposal {
-    /// Completes the proposal to start an experiment, or to stop it with a winner; `nil` for other commands.
-    func with(_ command: TenancyCommand, leaving flag: Flag) -> Proposal? {
+    /// Completes the proposal to start an experiment, or to stop it; `nil` for other commands.
+    func with(_ command: TenancyCommand, leaving flag: Flag, under rules: FormatRules) -> Proposal?
+    {
         var proposal = self
         proposal.flag = flag.definition
         switch command.kind {
         case .startExperiment(_, _, let plan): proposal.experiment = plan
         case .stopExperiment(_, _, let winner) where !winner.isEmpty: break
+        case .stopExperiment where rules.guardsExperimentStops:
+            proposal.action = HistoryAction.revoke.rawValue
         default: return nil
         }
         return proposal
@@ -23,6 +26,9 @@ extension Proposal {
             return TenancyCommand(kind: .startExperiment(self.environment, flag.key, plan))
         }
         let winner = flag.rollout == .none ? flag.offVariation : flag.onVariation
-        return TenancyCommand(kind: .stopExperiment(self.environment, flag.key, winner: winner))
+        let hasWinner = self.action != HistoryAction.revoke.rawValue
+        return TenancyCommand(
+            kind: .stopExperiment(self.environment, flag.key, winner: hasWinner ? winner : "")
+        )
     }
 }

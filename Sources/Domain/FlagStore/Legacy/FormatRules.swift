@@ -105,6 +105,8 @@ struct FormatRules {
     var overridesKeepExceptions: Bool { self.level >= FormatLevel.fifth }
     /// A change is merged into the proposals and schedules that edit other elements of the same lists.
     var mergesWaitingChanges: Bool { self.level >= FormatLevel.fifth }
+    /// The stop of an experiment needs approvals also without a winner.
+    var guardsExperimentStops: Bool { self.level >= FormatLevel.fifth }
 }
 
 extension FlagStore {

@@ -18,7 +18,7 @@ extension Phrase {
         en: "its prerequisite {0} is off",
         es: "su prerrequisito {0} está apagado"
     )
-    static let stoppedByEarlier = Phrase(
+    package static let stoppedByEarlier = Phrase(
         en: "an earlier schedule changes {0} in a way that conflicts with it",
         es: "un cambio programado antes modifica {0} de forma incompatible"
     )

@@ -143,6 +143,8 @@ package struct ChangeDraft: Sendable {
     package var replaces = Revision.zero
     /// Whether it only takes a feature from users; the rule that says so counts as no growth.
     var turnsOff = false
+    /// Whether it is planned for a reader, who needs no right to make the changes.
+    var isComparison = false
     /// Whether it only restores or copies one stored object, whose regular expressions need no budget.
     var repeatsOneObject = false
 

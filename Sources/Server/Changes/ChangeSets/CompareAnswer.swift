@@ -1,4 +1,3 @@
-internal import Advice
 package import BanderaClientProtocol
 package import BanderaWire
 internal import Declarative

@@ -7,9 +7,6 @@ internal import Service
 internal import Spreadsheets
 
 extension EditSegmentRequest: ChangeSetRequest {
-    /// The source of its change set.
-    private static let source = "list"
-
     package var takesBasis: Bool { true }
 
     package func draft(in present: PlanningContext) throws(Status) -> ChangeDraft {
@@ -65,7 +62,7 @@ extension EditSegmentRequest: ChangeSetRequest {
         } catch {
             throw .invalid(error.phrase)
         }
-        var draft = ChangeDraft(changes.map(WriteRequest.init), source: Self.source)
+        var draft = ChangeDraft(changes.map(WriteRequest.init), source: ChangeSet.listSource)
         let counts = (added: segment.included.count - kept, removed: before - kept)
         draft.summary = self.summary(
             of: segment,
@@ -82,7 +79,37 @@ extension EditSegmentRequest: ChangeSetRequest {
         }
         if isOfCompanies { draft.warnings = [.listsCompanies(self.key)] }
         draft.warnings += [list?.origin.warning].compactMap(\.self)
+        if self.isRemoval {
+            let absent = seen.subtracting((known?.included ?? []).lazy.map { Array($0.utf8) })
+            draft.warnings += self.warnings(aboutSchedulesAdding: absent, to: place, in: present)
+        }
         return draft
+    }
+
+    /// Names the first schedule that will add some of the IDs that the segment does not have yet.
+    private func warnings(
+        aboutSchedulesAdding ids: Set<[UInt8]>,
+        to place: EnvironmentID,
+        in context: PlanningContext
+    ) -> [Phrase] {
+        guard !ids.isEmpty, self.terms.at.isEmpty else { return [] }
+        for stored in context.store.schedules(of: self.organization) {
+            for case .putSegment(place, let segment) in stored.parts.lazy.map(\.command)
+            where segment.wholeKey == self.key {
+                guard let at = stored.set.at,
+                    let id = segment.included.first(where: { ids.contains(Array($0.utf8)) })
+                else { continue }
+                return [
+                    .scheduleAddsID(
+                        stored.set.id,
+                        TextRules.abridged(id),
+                        context.scheduledTime(at, of: self.organization),
+                        Phrase.cancelCommand(stored.set.id)
+                    )
+                ]
+            }
+        }
+        return []
     }
 
     /// The IDs of its file; `nil` if it has none.

@@ -65,7 +65,11 @@ struct LaterChanges {
     /// - Parameters:
     ///   - earlier: the present flag with the fields that the change has set, as they were before it.
     ///   - later: the same with their values after it.
-    mutating func merge(undoing earlier: Flag, _ later: Flag) throws(Status) -> FlagDefinition {
+    mutating func merge(
+        undoing earlier: Flag,
+        _ later: Flag,
+        in store: FlagStore
+    ) throws(Status) -> FlagDefinition {
         var (mine, base) = (earlier.definition, later.definition)
         let changed = base.changes(since: mine)
         // A later change can have moved its elements to another field.
@@ -85,6 +89,19 @@ struct LaterChanges {
         )
         try self.change.checkUnchanged(merge.conflicts.inOrder.map(\.rawValue))
         try self.checkShares(of: self.present.with(merge.merged), undoing: self.present.with(mine))
+        let (result, owner) = (self.present.with(merge.merged), self.environment.organization)
+        if self.isChanged,
+            store.listsCompanyInVain(
+                result,
+                of: owner,
+                after: self.present,
+                since: self.present.with(base)
+            )
+        {
+            try self.change.checkUnchanged(
+                self.present.definition.changes(since: base).inOrder.map(\.rawValue)
+            )
+        }
         return merge.merged
     }
 

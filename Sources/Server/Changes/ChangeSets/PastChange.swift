@@ -29,20 +29,69 @@ struct PastChange {
         self.after?.merge(members) { _, last in last }
     }
 
-    /// The change of a segment with whole lists, as if it had just led to those of `present`.
+    /// The change of a segment, with the lists that it would have had if it had just led to those of `present`.
     ///
-    /// Other entries can have come and gone since; it also returns the lists in which its own have.
-    func withLists(of present: Segment?) -> (change: PastChange, conflicts: [String]) {
+    /// If its own entries have come or gone since, the lists have only those.
+    func withLists(of present: Segment?) -> PastChange {
         let row = SegmentRow(
             before: .object(of: self.before ?? [:]),
             after: .object(of: self.after ?? [:])
         )
-        guard row.isAbridged else { return (self, []) }
+        guard row.isAbridged else { return self }
         let later = present?.document ?? .null
-        let whole = row.whole(given: later)
+        let lists = row.lists(changedAgainIn: later).isEmpty ? row.whole(given: later) : row.excerpt
         var change = self
-        (change.before, change.after) = (whole.before.fields, whole.after.fields)
-        return (change, present == nil ? [] : row.lists(changedAgainIn: later))
+        (change.before, change.after) = (lists.before.fields, lists.after.fields)
+        return change
+    }
+
+    /// The changes with one for each segment, in place of those of its parts; its list has only the entries of those.
+    private static func joiningSegments(_ changes: [PastChange]) throws(Status) -> [PastChange] {
+        var groups = Dictionary(grouping: changes, by: \.whole)
+        var joined: [PastChange] = []
+        for change in changes {
+            guard let group = groups.removeValue(forKey: change.whole) else { continue }
+            let isWhole = group.allSatisfy { $0.object == change.whole }
+            joined.append(isWhole ? change : try PastChange(joining: group))
+        }
+        return joined
+    }
+
+    private var whole: ChangedObject {
+        guard self.object.kind == .segment else { return self.object }
+        let document = Value.object(of: self.after ?? self.before ?? [:])
+        let key = SegmentDefinition.wholeKey(of: self.object.subject, in: document)
+        return ChangedObject(.segment, key, in: self.object.environment)
+    }
+
+    private init(joining changes: [PastChange]) throws(Status) {
+        let object = changes[0].whole
+        var root: [Segment?]?
+        var parts: [[Segment?]] = []
+        for change in changes.sorted(by: { $0.object.subject < $1.object.subject }) {
+            let row = SegmentRow(
+                before: change.before.map(Value.object(of:)) ?? .null,
+                after: change.after.map(Value.object(of:)) ?? .null
+            ).excerpt
+            let versions: [Segment?] = try [row.before, row.after].map { (side) throws(Status) in
+                side == .null ? nil : try side.fields.object() as Segment
+            }
+            if change.object == object { root = versions } else { parts.append(versions) }
+        }
+        // Without a change of the segment itself, any equal fields do.
+        var unchanged = parts[0][0] ?? parts[0][1]
+        let attribute = unchanged?.definition.attribute ?? ""
+        unchanged?.definition = SegmentDefinition(key: object.subject, attribute: attribute)
+        let sides = (root ?? [unchanged, unchanged]).enumerated().map { side, own -> Members? in
+            guard var segment = own else { return nil }
+            segment.definition = segment.definition.joined(
+                with: parts.compactMap { $0[side]?.definition }
+            )
+            return segment.document.fields
+        }
+        let revisions = changes.flatMap { [$0.revisions.lowerBound, $0.revisions.upperBound] }
+        (self.object, self.before, self.after) = (object, sides[0], sides[1])
+        self.revisions = (revisions.min() ?? .zero)...(revisions.max() ?? .zero)
     }
 
     /// The changes of the set with an ID, or else of that revision, in the order of their first rows.
@@ -68,7 +117,9 @@ struct PastChange {
                     changes.append(change)
                 }
             }
-            guard page.hasMore, let last = page.rows.last else { return changes }
+            guard page.hasMore, let last = page.rows.last else {
+                return try Self.joiningSegments(changes)
+            }
             selection.after = last.link.id
         }
     }

@@ -52,7 +52,7 @@ extension UndoRequest: ChangeSetRequest {
         var undoing = Undoing(context: context, ledger: ledger, organization: self.organization)
         for change in changes.reversed() { try undoing.add(change) }
         try self.checkEnvironments(of: changes, id: asked)
-        var draft = ChangeDraft(undoing.writes, source: Self.source)
+        var draft = ChangeDraft(try undoing.writes(), source: Self.source)
         draft.warnings = undoing.warnings
         draft.undoes = id
         draft.repeatsOneObject = changes.count == 1

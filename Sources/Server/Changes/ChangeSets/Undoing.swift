@@ -30,7 +30,23 @@ struct Undoing {
     /// The last flag that gets earlier values, as it is and as it will be.
     var reverted: (place: EnvironmentID, flag: Flag, wanted: Flag)?
 
-    var writes: [WriteRequest] { Stage.allCases.flatMap { self.stages[$0] ?? [] } }
+    /// The writes in their order, with segments as they are stored.
+    func writes() throws(Status) -> [WriteRequest] {
+        var stored: [WriteRequest] = []
+        for write in Stage.allCases.flatMap({ self.stages[$0] ?? [] }) {
+            guard write.part.object.kind == .segment, let place = write.part.place else {
+                stored.append(write)
+                continue
+            }
+            do {
+                stored += try write.part.divided { self.context.store.segment(place, $0) }
+                    .map(WriteRequest.init)
+            } catch {
+                throw .invalid(error.phrase)
+            }
+        }
+        return stored
+    }
 
     mutating func add(_ change: PastChange) throws(Status) {
         let store = self.context.store
@@ -45,9 +61,9 @@ struct Undoing {
         switch change.object.kind {
         case .flag: try self.addFlag(change, in: environment)
         case .segment:
-            let present = store.segment(environment, id)
-            let (change, conflicts) = change.withLists(of: present)
-            try change.checkUnchanged(conflicts)
+            let lookup = { store.segment(environment, $0) }
+            let present = lookup(id)?.joined(lookup)
+            let change = change.withLists(of: present)
             if let present, try self.addEdit(change, of: present, in: environment) { return }
             try self.add(change, present, present?.revision, .removeSegment(environment, key: id)) {
                 .putSegment(environment, $0.definition)
@@ -162,7 +178,7 @@ struct Undoing {
         }
         var since = LaterChanges(to: present, in: environment, after: change, ledger: ledger)
         var current = present.definition
-        var wanted = try since.merge(undoing: earlier, later)
+        var wanted = try since.merge(undoing: earlier, later, in: self.context.store)
         try since.checkStops(lackingIn: wanted)
         wanted = try since.withoutRepeats(wanted)
         if present.isArchived {

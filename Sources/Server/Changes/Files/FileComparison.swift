@@ -70,6 +70,7 @@ struct FileComparison: Sendable {
         var draft = ChangeDraft(self.plan.steps.flatMap(\.writes), source: FilePlan.source)
         draft.sourceName = self.source?.name ?? ""
         draft.replaces = self.source?.replaced ?? .zero
+        draft.isComparison = self.plan.request.comparesOnly
         return draft
     }
 
@@ -77,9 +78,13 @@ struct FileComparison: Sendable {
     func prepare(in context: ServiceContext) async throws(Status) -> Preparation {
         let planning = PlanningContext(context)
         guard !self.plan.request.comparesOnly else {
-            guard !self.searches.isEmpty else { return .answered(self.answer) }
+            guard !self.plan.steps.isEmpty else { return .answered(self.answer) }
+            let answer = try await context.compute(for: self.owner, isPlan: true) {
+                self.comparison(in: planning)
+            }
+            guard !self.searches.isEmpty else { return .answered(answer) }
             return try await context.records(of: self.owner) { ledger in
-                .answered(Self.foretelling(self.searches, in: self.answer, ledger, planning))
+                .answered(Self.foretelling(self.searches, in: answer, ledger, planning))
             }
         }
         if !self.searches.isEmpty {
@@ -98,9 +103,7 @@ struct FileComparison: Sendable {
         let plan = self.plan
         let ended = self.source?.ended ?? []
         var warnings = report + (self.source?.scheduleWarnings(in: context) ?? []).map(\.english)
-        // The plan of the change set has exact warnings and effects of its own.
         if plan.request.comparesOnly {
-            warnings += plan.forecast + plan.overlaps(of: self.owner, except: ended, in: context)
             if self.source == nil { warnings += plan.removedOverrides(in: context) }
             self.answer.effects = plan.current.effects(of: plan.steps, now: context.now)
         }
@@ -121,6 +124,35 @@ struct FileComparison: Sendable {
         self.answer.subject = plan.files.merged.subject
     }
 
+    /// The differences with the warnings of their change set, or with its refusal.
+    private func comparison(in context: PlanningContext) -> ChangeResponse {
+        var answer = self.answer
+        do throws(Status) {
+            try Status.declaring { () throws(FileFailure) in
+                try ApplyPlan.checkRollbacks(in: self.plan.steps, from: self.plan.current)
+            }
+            let amended = (try? self.source?.withoutSchedules(context)) ?? context
+            let plan = try ChangePlan(
+                self.draft,
+                of: self.owner,
+                self.plan.request.terms,
+                in: amended
+            )
+            answer.warnings += plan.warnings.map(\.english)
+        } catch {
+            answer.warnings.append(Self.warning(of: error))
+            answer.warnings += ApplyWarnings.foreseen(
+                about: self.plan.steps,
+                from: self.plan.current
+            )
+        }
+        return answer
+    }
+
+    private static func warning(of refusal: Status) -> String {
+        FilePlan.warning(ofRefusal: String(refusal.message.prefix { $0 != "\n" }))
+    }
+
     /// A comparison with a warning if applying would undo the changes of others, as far as the caller can read them.
     private static func foretelling(
         _ searches: [HistorySearch],
@@ -133,8 +165,7 @@ struct FileComparison: Sendable {
             try Self.run(searches, on: ledger, in: context)
         } catch {
             guard error.code == .failedPrecondition else { return answer }
-            let cause = error.message.prefix { $0 != "\n" }
-            answer.warnings.insert(FilePlan.warning(ofRefusal: String(cause)), at: 0)
+            answer.warnings.insert(Self.warning(of: error), at: 0)
         }
         return answer
     }
@@ -204,27 +235,6 @@ extension FilePlan {
             else { return nil }
             return Phrase.filesRemoveOverrides(step.change.object.phrase).english
         }
-    }
-
-    /// Warnings about scheduled sets that change the same objects as the files.
-    fileprivate func overlaps(
-        of owner: String,
-        except ended: [Revision],
-        in context: PlanningContext
-    ) -> [String] {
-        let store = context.store
-        let changed = self.changedObjects
-        return store.schedules(of: owner)
-            .compactMap { stored in
-                guard let at = stored.set.at, !ended.contains(stored.set.id),
-                    let object = self.current.joining(Array(stored.parts)).lazy.map(\.object).first(
-                        where: changed.contains
-                    )
-                else { return nil }
-                return
-                    "change set \(stored.set.id) is scheduled to change \(object.phrase.english) "
-                    + "at \(context.scheduledTime(at, of: owner)); a conflicting change stops it"
-            }
     }
 
     /// Warnings about sets from earlier files that still wait to change what these files leave as it is.

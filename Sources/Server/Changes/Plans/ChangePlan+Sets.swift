@@ -14,11 +14,14 @@ extension ChangePlan {
         _ terms: ChangeTerms,
         in context: PlanningContext
     ) throws(Status) {
+        let author =
+            draft.isComparison
+            ? Caller(actor: context.caller.actor, authority: .platform) : context.caller
         let asking = WriteRequest(
             command: .openSession,
             reason: terms.reason,
             isProposal: terms.isProposal
-        ).stamp(after: context.store, by: context.caller, at: context.now)
+        ).stamp(after: context.store, by: author, at: context.now)
         let schedule = try ScheduledTime(terms.at, of: organization, in: context)
         let (context, stopped) = try context.replacing(
             with: draft,

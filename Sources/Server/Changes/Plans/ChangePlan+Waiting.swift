@@ -31,7 +31,7 @@ extension ChangePlan {
         self.source = set.source
         self.at = set.at.map { max($0, context.now) }
         self.warnOfEarlierSets(in: context)
-        let due = parts.map { self.outlook.rebased($0, source: set.source) }
+        let due = self.outlook.rebased(parts, of: set)
         let start = self
         let author = self.author(under: Mandate(of: set), in: context)
         var run = self.run(

@@ -16,6 +16,10 @@ extension Phrase {
         en: "nothing was changed: the changes are no longer those of the plan; review them again",
         es: "no se cambió nada: los cambios ya no son los del plan; revísalos de nuevo"
     )
+    static let commandTakesNoBasis = Phrase(
+        en: "this change checks no revision: omit If-Match, based_on or --if-revision",
+        es: "este cambio no comprueba ninguna revisión: omite If-Match, based_on o --if-revision"
+    )
     static let takesNoBasis = Phrase(
         en: "this request is not about one object, so it takes no based_on: omit it",
         es: "esta solicitud no trata de un solo objeto, así que no admite based_on: omítelo"

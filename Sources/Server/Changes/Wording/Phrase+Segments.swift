@@ -43,6 +43,10 @@ extension Phrase {
         es:
             "estas direcciones se comparan con el ID del usuario; si los contextos las tienen en 'email', deshaz esto y usa ese atributo (--attribute email)"
     )
+    static let scheduleAddsID = Phrase(
+        en: "change set {0} will still add {1} at {2}; to stop it: {3}",
+        es: "el conjunto de cambios {0} aún agregará {1} el {2}; para detenerlo: {3}"
+    )
     static let rulesStillInclude = Phrase(
         en:
             "the rules of segment {0} can still include them; its list of exclusions overrides the rules",

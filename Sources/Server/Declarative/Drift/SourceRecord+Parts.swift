@@ -1,4 +1,4 @@
-internal import Advice
+internal import FlagStore
 internal import Flags
 
 extension SourceRecord {

@@ -1,4 +1,4 @@
-internal import Advice
+internal import FlagStore
 package import Flags
 
 /// The current state of the organizations and environments in a file.

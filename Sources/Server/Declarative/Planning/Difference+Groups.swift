@@ -99,7 +99,7 @@ extension Value {
         }
         var fields = self.fields.filter { !Self.groupedFields.contains($0.key) }
         (fields["rules"], fields["groups"]) = (
-            .array(own.map(\.document)),
+            .array(own.map(\.readableDocument)),
             .texts(groups.map { wording.line($0.condition, wording.share($0.share)) }.sorted())
         )
         return .object(of: fields)
@@ -110,10 +110,9 @@ extension Value {
         var (own, groups): ([Value], [String]) = ([], [])
         var limits: [Rule] = []
         for item in self["rules"].arrayItems ?? [] {
-            guard let rule = try? Rule(document: item),
-                rule.isGenerated
-            else {
-                own.append(item)
+            let read = try? Rule(document: item)
+            guard let rule = read, rule.isGenerated else {
+                own.append(read?.isMovedList == true ? read?.readableDocument ?? item : item)
                 continue
             }
             if rule.isRolloutCondition {
@@ -122,7 +121,7 @@ extension Value {
                 groups.append(wording.line(rule.clauses, rule.serve.formula))
             }
         }
-        guard own.count != self["rules"].arrayItems?.count ?? 0 else { return self }
+        guard own != self["rules"].arrayItems ?? [] else { return self }
         if !limits.isEmpty {
             groups +=
                 FlagGroups.condition(limitedBy: limits).map { [wording.line($0, "rollout")] }
@@ -131,5 +130,16 @@ extension Value {
         var fields = self.fields
         (fields["rules"], fields["groups"]) = (own.isEmpty ? nil : .array(own), .texts(groups))
         return .object(of: fields)
+    }
+}
+
+extension Rule {
+    /// Its document; a list that it stores is named after the field that it belongs to, as in `company targets`.
+    fileprivate var readableDocument: Value {
+        guard let field = self.movedFrom, let list = self.movedList else { return self.document }
+        let number = self.id.prefix(while: \.isNumber)
+        let subject = list.attribute.isEmpty ? "user" : list.attribute
+        let name = "\(subject) \(field.rawValue)" + (number.isEmpty ? "" : " \(number)")
+        return self.document.setting("id", to: .string(name))
     }
 }

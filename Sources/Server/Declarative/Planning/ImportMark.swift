@@ -1,5 +1,5 @@
-internal import Advice
 internal import BanderaCrypto
+internal import FlagStore
 package import Flags
 
 /// The parts of a flag or a segment that a repeated import merges, each as a whole.

@@ -1,4 +1,5 @@
 internal import Advice
+internal import FlagStore
 package import Flags
 package import TimeZones
 

@@ -1,5 +1,5 @@
-internal import Advice
 internal import BanderaCrypto
+internal import FlagStore
 internal import Flags
 
 /// Writes conditions as clauses, with helper segments for "or" and "not".

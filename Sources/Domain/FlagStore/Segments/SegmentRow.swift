@@ -35,6 +35,15 @@ package struct SegmentRow: Equatable, Sendable {
         return SegmentRow(before: Self.document(before), after: Self.document(after))
     }
 
+    /// The row as one between two segments that have no other entries.
+    package var excerpt: SegmentRow {
+        guard self.isAbridged else { return self }
+        let sides = [self.before, self.after].map { side in
+            Self.document(side.fields.filter { $0.key != Self.mark })
+        }
+        return SegmentRow(before: sides[0], after: sides[1])
+    }
+
     /// The row with whole lists, given the document of the segment that it led to.
     package func whole(given later: Value) -> SegmentRow {
         guard self.isAbridged else { return self }

@@ -1,9 +1,9 @@
-internal import FlagStore
 package import Flags
 
 /// A list that is too long for one segment is kept in parts: plain segments, which its last rule names.
 ///
 /// Frames, log entries and released SDKs thus need no larger limits, and a change rewrites only one part.
+/// The state machine uses this from format level 5 on, so a change of its results needs a new level.
 extension SegmentDefinition {
     private static let partCount = 16
 
@@ -25,9 +25,20 @@ extension SegmentDefinition {
 
     /// The key of the segment that it is a part of, or else its own.
     package var wholeKey: String {
-        let whole = SegmentDefinition(key: String(self.key.dropLast(".part-01".count)))
-        return self.isPart(of: whole.key) && whole.partKeys.contains(self.key)
-            ? whole.key : self.key
+        Self.wholeKey(ofPart: self.key).flatMap { self.isPart(of: $0) ? $0 : nil } ?? self.key
+    }
+
+    /// The same for a segment of which a document, or a row of history, is known.
+    package static func wholeKey(of key: String, in document: Value) -> String {
+        guard case .string(let name) = document["name"] else { return key }
+        return SegmentDefinition(key: key, name: name).wholeKey
+    }
+
+    /// The key of the segment that would have a part with this key; `nil` if none would.
+    static func wholeKey(ofPart key: String) -> String? {
+        guard key.dropLast(2).hasSuffix(".part-") else { return nil }
+        let whole = SegmentDefinition(key: String(key.dropLast(".part-01".count)))
+        return whole.partKeys.contains(key) ? whole.key : nil
     }
 
     /// Whether it is a part, or has the rule that names them.
@@ -60,21 +71,27 @@ extension SegmentDefinition {
     /// The segment with the entries of its parts, and without the rule that names them.
     package func joined(_ lookup: (String) -> Segment?) -> SegmentDefinition {
         let parts = self.parts(lookup)
-        guard !parts.isEmpty else { return self }
+        return parts.isEmpty ? self : self.joined(with: parts.map(\.definition))
+    }
+
+    /// The same for some of its parts.
+    package func joined(with parts: [SegmentDefinition]) -> SegmentDefinition {
         var whole = self
-        whole.rules.removeLast()
-        whole.included += parts.flatMap(\.definition.included)
+        if whole.rules.last == self.partsRule { whole.rules.removeLast() }
+        whole.included += parts.flatMap(\.included)
         return whole
     }
 
     /// The valid segments that store it: its parts, if it needs any, and last itself.
-    package func divided() throws(FlagsError) -> [SegmentDefinition] {
+    ///
+    /// - Parameter isExcerpt: whether it has only some entries of a long list, and so needs parts.
+    package func divided(isExcerpt: Bool = false) throws(FlagsError) -> [SegmentDefinition] {
         let entriesMax = FlagsLimits.listedEntriesMax
         try FlagsError.checking("included") { () throws(FlagsError) in
             try TextRules.checkCount(self.included.count, .includedEntries, max: entriesMax)
         }
         var all = [self]
-        if !self.needsNoParts, !self.included.isEmpty,
+        if isExcerpt || !self.needsNoParts && !self.included.isEmpty,
             Set(self.segmentKeys).isDisjoint(with: self.partKeys)
         {
             all[0].included = []
@@ -99,9 +116,10 @@ extension SegmentDefinition {
     /// The changes that store it, each based on the revision that it replaces.
     package func changes(
         in environment: EnvironmentID,
+        isExcerpt: Bool = false,
         _ lookup: (String) -> Segment?
     ) throws(FlagsError) -> [ChangePart] {
-        let all = try self.divided()
+        let all = try self.divided(isExcerpt: isExcerpt)
         let changes = all.compactMap { wanted -> ChangePart? in
             let present = lookup(wanted.key)
             guard wanted != present?.definition else { return nil }
@@ -119,7 +137,7 @@ extension SegmentDefinition {
 }
 
 extension Segment {
-    fileprivate init(unstored definition: SegmentDefinition) {
+    init(unstored definition: SegmentDefinition) {
         let time = Timestamp(milliseconds: 0)
         self.init(
             definition: definition,
@@ -150,6 +168,27 @@ extension Segment {
     ) -> [ChangePart] {
         self.definition.parts(lookup).map {
             ChangePart(.removeSegment(environment, key: $0.key), basedOn: $0.revision)
+        }
+    }
+}
+
+extension ChangePart {
+    /// The changes that store it, if it puts or removes a whole segment; otherwise itself.
+    package func divided(_ lookup: (String) -> Segment?) throws(FlagsError) -> [ChangePart] {
+        switch self.command {
+        case .putSegment(let place, let segment): try segment.changes(in: place, lookup)
+        case .removeSegment(let place, let key):
+            [self] + (lookup(key)?.partRemovals(in: place, lookup) ?? [])
+        default: [self]
+        }
+    }
+
+    /// The objects that can store its segment; empty for other changes.
+    var segmentObjects: [ChangedObject] {
+        guard case .putSegment(let place, let segment) = self.command else { return [] }
+        let whole = SegmentDefinition(key: segment.wholeKey)
+        return ([whole.key] + whole.partKeys).map {
+            ChangedObject(.segment, $0, in: place.environment)
         }
     }
 }

@@ -1,0 +1,50 @@
+internal import BanderaReleases
+package import Flags
+internal import Merging
+
+/// In a merge, a new exception also holds for the users whom the other edit names, because its author did not know it.
+extension FlagStore {
+    /// Whether a merge has listed a company behind an exception for its plan that the other edit has added.
+    ///
+    /// Its author asked for something that nobody would get, and the exception must not end by the way.
+    package func listsCompanyInVain(
+        _ merged: Flag,
+        of organization: String,
+        after theirs: Flag,
+        since base: Flag
+    ) -> Bool {
+        let (old, new) = (FlagShares(base), FlagShares(theirs))
+        let (company, plan) = (OverrideLevel.company.attribute, OverrideLevel.plan.attribute)
+        var stopped: Set<String> = []
+        return FlagRanking(merged).rows.contains { row in
+            if row.isStop {
+                let clauses = row.own?.rule.clauses ?? []
+                guard row.list?.field ?? clauses.listedField == plan else { return false }
+                stopped.formUnion(
+                    (row.list?.values ?? clauses[0].texts).filter {
+                        !old.excepts([Clause](listing: $0, of: plan))
+                    }
+                )
+                return false
+            }
+            guard !stopped.isEmpty, let list = row.list, list.field == company else { return false }
+            return list.values.contains { id in
+                new.share(of: [Clause](listing: id, of: company)) < .all
+                    && stopped.contains(self.company(id, of: organization)?.plan ?? "")
+            }
+        }
+    }
+
+    /// Whether a change adds an exception that also holds for the users to whom a waiting switch gives the flag.
+    package func addsException(_ effects: [Effect], against stored: StoredChangeSet) -> Bool {
+        guard self.rules.mergesWaitingChanges, stored.set.isSwitch else { return false }
+        return effects.compactMap(Alteration.init).contains { change in
+            guard stored.parts.first?.object == change.object, let row = change.row,
+                let before = row.before
+            else { return false }
+            let old = FlagShares(before)
+            return FlagShares(row.after).hasExceptions(beyond: old)
+                && FlagShares(before.stating(Array(stored.parts), of: stored.set)).exceeds(old)
+        }
+    }
+}

@@ -1,0 +1,49 @@
+internal import Flags
+
+/// One segment with its parts, as some state stores them.
+struct SegmentVersion: Sendable {
+    private let key: String
+    private var stored: [String: Segment] = [:]
+
+    init(_ key: String, _ lookup: (String) -> Segment?) {
+        self.key = key
+        for name in [key] + SegmentDefinition(key: key).partKeys { self[name] = lookup(name) }
+    }
+
+    subscript(key: String) -> Segment? {
+        get { self.stored[key] }
+        set { self.stored[key] = newValue }
+    }
+
+    /// `nil` if there is no such segment.
+    var whole: SegmentDefinition? { self[self.key]?.definition.joined { self[$0] } }
+
+    /// Whether its parts have all its included entries.
+    var isDivided: Bool {
+        guard let root = self[self.key]?.definition else { return false }
+        return root.included.isEmpty && !root.parts { self[$0] }.isEmpty
+    }
+
+    /// The version after some changes of the segment and its parts.
+    func applying(_ parts: [ChangePart]) -> SegmentVersion {
+        var version = self
+        for part in parts {
+            version[part.object.subject] =
+                if case .putSegment(_, let segment) = part.command {
+                    Segment(unstored: segment)
+                } else {
+                    nil
+                }
+        }
+        return version
+    }
+
+    /// The version with the entries of only some parts.
+    func excerpt(of keys: Set<String>) -> SegmentVersion {
+        var version = self
+        for key in self.stored.keys where !keys.contains(key) {
+            version[key]?.definition.included = []
+        }
+        return version
+    }
+}

@@ -1,0 +1,109 @@
+import ClusterTestKit
+import Flags
+import PropertyTestKit
+import SizeTestKit
+import Testing
+import VirtualCluster
+
+/// The same commands have the same results whether a list is short, stored in parts, or crosses between the two.
+struct ListSizeTests {
+    /// A list with some IDs that no command names.
+    private struct Copy {
+        let author: User
+        let reviewer: User
+        /// The IDs of the changes so far.
+        var changes: [JSON] = []
+
+        init(ballast: Int) throws {
+            let admin = try Acme.start()
+            (self.author, self.reviewer) = (try admin.addMember("ana"), try admin.addMember("eva"))
+            let ids = (0..<ballast).map { "x\($0)" } + ["u0", "u1"]
+            try admin.command("segment add beta -f -", input: ids.joined(separator: "\n"))
+        }
+
+        /// Runs a command, in which `#` stands for an earlier change, and returns all that people could notice.
+        mutating func result(of command: String, change: Int) throws -> [String] {
+            if command == "wait" {
+                self.author.cluster.skip(.seconds(3_601))
+                return try self.state
+            }
+            let id = self.changes.isEmpty ? 1 : self.changes[change % self.changes.count]
+            let user = command.hasPrefix("proposal") ? self.reviewer : self.author
+            let outcome = try user.outcome(command.replacing("#", with: "\(id)") + " -o json")
+            #expect(!(outcome.output + outcome.error).contains(".part-"), "\(command)")
+            if outcome.status == 0, command.hasPrefix("segment") {
+                let answer = try outcome.json
+                if answer["state"] != "unchanged" {
+                    self.changes.append(answer["id"] == .null ? answer["revision"] : answer["id"])
+                }
+            }
+            return try ["\(outcome.status)", "\(outcome.error.contains("this stops"))"] + self.state
+        }
+
+        private var state: [String] {
+            get throws {
+                let segment = try self.author.run("segment get beta")
+                let ids = segment["included"].array.map(\.string)
+                return [segment["description"].description]
+                    + ids.filter { $0.first == "u" }.sorted()
+            }
+        }
+    }
+
+    private static let edge = FlagsLimits.segmentEntriesMax - 3
+
+    private func compare(_ script: [(command: String, change: Int)]) throws {
+        var copies = try [0, Self.edge, Self.edge + 100].map(Copy.init)
+        for (index, step) in script.enumerated() {
+            let results = try copies.indices.map {
+                try copies[$0].result(of: step.command, change: step.change)
+            }
+            guard Set(results).count == 1 else {
+                Issue.record("\(script[...index]): \(results)")
+                return
+            }
+        }
+    }
+
+    @Test(arguments: [
+        ["segment add beta u2 --propose", "segment add beta u3 u4", "proposal approve # --yes"],
+        ["segment add beta u2 u3 --at 1h", "segment remove beta u0", "wait"],
+        ["segment add beta u2 u3", "segment add beta u4", "undo # --yes"],
+    ])
+    func anEditOutlastsACrossing(commands: [String]) throws {
+        try self.compare(commands.map { ($0, 0) })
+    }
+
+    @Test(.fullSize) func randomEditsHaveTheSameResults() throws {
+        var random = SeededGenerator(seed: PropertyCases.seed("sizes of lists"))
+        for _ in 0..<PropertyCases.count(2) {
+            try self.compare(
+                (0..<20).map { _ in
+                    let ids = (0...random.below(2)).map { _ in "u\(random.below(7))" }
+                    let edit =
+                        "segment \(random.pick(["add", "add", "remove"])) beta \(ids.joined(separator: " "))"
+                    let commands = [
+                        edit, edit, "\(edit) --propose", "\(edit) --at \(random.pick([1, 2]))h",
+                        "proposal approve # --yes", "undo # --yes", "schedule cancel #", "wait",
+                    ]
+                    return (random.pick(commands), random.below(100))
+                }
+            )
+        }
+    }
+
+    @Test(.fullSize) func aLongListHasOneNameOneHistoryAndOneTag() throws {
+        let copy = try Copy(ballast: Self.edge + 100)
+        let id = try copy.author.run("segment put beta --description Pilots --propose")["revision"]
+        let added = try copy.author.run("segment add beta zoe")["revision"]
+        let path = "\(Acme.production)/segments/beta"
+        #expect(try copy.author.get(path)["revision"] == added)
+        try copy.reviewer.run("proposal approve \(id) --yes")
+        #expect(try copy.author.run("segment get beta")["description"] == "Pilots")
+        for filter in ["", "&kind=segment"] {
+            let history = "/api/v1/organizations/acme/history?subject=beta\(filter)"
+            #expect(try copy.reviewer.get(history)["rows"].each("revision").array.contains(added))
+        }
+        #expect(try !copy.reviewer.output("audit -o table").contains("/beta.part-"))
+    }
+}
