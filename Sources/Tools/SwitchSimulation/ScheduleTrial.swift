@@ -15,29 +15,38 @@ struct ScheduleTrial {
 
     let scheduled: [SwitchCommand]
     let other: SwitchCommand
+    /// Whether the other command is scheduled too, for an earlier time.
+    let isOtherScheduled: Bool
 
     var text: String {
         "\(self.scheduled.map(\.text)) for later, and then '\(self.other.text)'"
+            + (self.isOtherScheduled ? " for an earlier time" : "")
     }
 
     func run(in start: SwitchWorld, among crowd: Crowd) -> Outcome {
         var (waiting, alone, inTurn) = (start, start, start)
         var isEdit = true
+        let result: Flag?
         do {
             _ = try inTurn.run(self.other.request)
+            result = inTurn.flag
             for (index, command) in self.scheduled.enumerated() {
                 let before = alone.flag
-                guard try waiting.schedule(command.request, hours: Int64(index + 1)) else {
+                guard try waiting.schedule(command.request, hours: Int64(index + 2)) else {
                     continue
                 }
                 _ = try [alone.run(command.request), inTurn.run(command.request)]
                 isEdit = isEdit && command.edits(before, to: alone.flag)
             }
-            _ = try waiting.run(self.other.request)
+            if self.isOtherScheduled {
+                guard try waiting.schedule(self.other.request, hours: 1) else { return .void }
+            } else {
+                _ = try waiting.run(self.other.request)
+            }
         } catch {
             return .void
         }
-        guard let base = start.flag, let mine = alone.flag, let theirs = waiting.flag,
+        guard let base = start.flag, let mine = alone.flag, let theirs = result,
             let sequence = inTurn.flag
         else { return .void }
         let merged: Flag

@@ -52,7 +52,11 @@ package struct SwitchRun {
         let commands = (0..<(self.choices.chance(30) ? 3 : 2)).map { _ in
             SwitchCommand(self.choices.request(isOn: self.choices.chance(60)), among: crowd)
         }
-        let trial = ScheduleTrial(scheduled: Array(commands.dropFirst()), other: commands[0])
+        let trial = ScheduleTrial(
+            scheduled: Array(commands.dropFirst()),
+            other: commands[0],
+            isOtherScheduled: self.choices.chance(30)
+        )
         switch trial.run(in: self.world, among: crowd) {
         case .void: break
         case .conflict:

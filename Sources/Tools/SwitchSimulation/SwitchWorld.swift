@@ -123,9 +123,11 @@ package struct SwitchWorld {
     /// The flag after its schedules; `nil` if a change has stopped one.
     func scheduledFlag() throws -> Flag? {
         let organization = Self.place.organization
-        guard self.store.changeSets(of: organization).allSatisfy({ $0.conflict == nil }) else {
-            return nil
-        }
+        guard self.store.changeSets(of: organization).allSatisfy({ $0.conflict == nil }),
+            !self.store.obstacles(in: organization, at: Self.now).values.contains(where: {
+                $0.cause(for: .platform).arguments(of: .stoppedByEarlier) != nil
+            })
+        else { return nil }
         let outlook = Outlook(self.store, after: self.store.schedules(of: organization), for: nil)
         if let warning = outlook.warnings.first { throw Status(code: .notFound, message: warning) }
         return outlook.store.flag(Self.place, Self.key)?.flag

@@ -52,7 +52,9 @@ extension Promotion {
             let source = self.context.portableDefinition(of: original, in: self.source)
             self.keepPercentages(of: present, in: &wanted, from: source)
             if isDecided { wanted.audience = present.audience }
-            if self.keepsShares, present.rollout == .none, wanted.audience != present.audience {
+            if self.keepsShares, present.rollout == .none,
+                wanted.audience != present.audience || !present.isServing
+            {
                 self.warnOfEmptyGroups(of: original, in: wanted)
             }
         } else if !hasYielded, !present.isControlled, own.allSatisfy({ $0.share == .none }) {
@@ -88,11 +90,12 @@ extension Promotion {
         self.warnOfEmptyGroups(of: original, in: wanted)
     }
 
-    /// A bare `flag on` starts a single audience, unless a list or a rule gives the flag to somebody.
+    /// A bare `flag on` starts a single audience at 100 %, unless a list or a rule gives the flag to somebody.
     private mutating func warnOfEmptyGroups(of original: Flag, in wanted: FlagDefinition) {
         let hasGroups =
             original.hasGroupRules && !self.kept.contains(.rules)
             || !wanted.audience.isEverybody && Flag(unstored: wanted).isForAnybody
+            || original.rollout < .all && wanted.rollout == .none
         if self.chosen.contains(original.key), hasGroups,
             FlagGroups(original).groups.contains(where: { $0.share > .none })
         {
@@ -101,18 +104,18 @@ extension Promotion {
     }
 
     /// Whether the switch or a release has chosen the target's audience since that of the source last changed.
+    ///
+    /// A group that the switch has turned on in the source limits no other environment, whenever that was.
     private func hasOwnAudience(_ present: Flag, _ original: Flag) throws(Status) -> Bool {
         guard self.keepsShares, present.audience != original.audience, present.rollout > .none,
-            let ledger = self.context.ledger,
-            let own = try ledger.lastAudienceChange(
-                of: present,
-                in: self.target,
-                countingShares: true
-            ),
-            own.isChosen
+            let ledger = self.context.ledger
         else { return false }
-        return try own.revision > ledger.lastAudienceChange(of: original, in: self.source)?.revision
-            ?? .zero
+        let given = try ledger.lastAudienceChange(of: original, in: self.source)
+        if given?.isChosen == true, !present.audience.clauses.implies(original.audience.clauses) {
+            return true
+        }
+        let own = try ledger.lastAudienceChange(of: present, in: self.target, countingShares: true)
+        return own.map { $0.isChosen && $0.revision > given?.revision ?? .zero } ?? false
     }
 
     /// If the target keeps its rollout, it also keeps the percentages that an import or an edit has put elsewhere.

@@ -278,8 +278,11 @@ extension SwitchFlagRequest: ChangeSetRequest {
                 (self.terms.at.isEmpty ? Phrase.alsoForOthers : .alsoForOthersThen)(
                     self.key,
                     wording.recipients(whenOn: restored ?? flag),
-                    self.arguments,
-                    place
+                    (self.terms.at.isEmpty ? Phrase.runOnFirst : .scheduleOnFirst)(
+                        self.arguments,
+                        place
+                    ),
+                    Phrase.addOnly
                 )
             )
         }

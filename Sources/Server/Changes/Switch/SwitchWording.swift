@@ -156,31 +156,37 @@ struct SwitchWording {
             wanted.key, self.flag.recipientRows.last?.group == UserGroup([], at: .all)
         )
         guard let asked = switches.last?.group else {
-            return !isForAll && wanted == self.flag ? [.isOnAlready(key, key, self.place)] : []
+            guard !isForAll, wanted == self.flag else { return [] }
+            let forAll = FlagSwitch(isOn: true, group: UserGroup([], at: .all))
+            guard !wanted.isControlled, (try? forAll.applied(to: wanted)) != nil else {
+                return [.isOnAlready(key)]
+            }
+            return [
+                .toGiveItToAll(Phrase.isOnAlready(key), Phrase.runForEverybody(key, self.place))
+            ]
         }
         if isForAll, !asked.condition.isEmpty,
             results.allSatisfy({ $0.outcome?.hasGains == false && $0.staying.isEmpty })
         {
-            return [.othersKeepFlag(key)]
+            return [.othersKeepFlag(key, Phrase.addOnly)]
         }
         if switches.last?.isRollout == true, !asked.condition.isEmpty, self.flag.rollout == .all,
             asked.share < .all
         {
             let pilot = RecipientRow(UserGroup(asked.condition, at: .all), .rollout)
-            return [.shareIsOfPilot(asked.share, self.list([pilot]))]
+            return [.shareIsOfPilot(asked.share, self.list([pilot]), Phrase.useEverybody)]
         }
         let staying = results.flatMap(\.staying)
         // The users of a company are those of its plan.
         let plans = switches.last?.plans.map {
             [Clause(attribute: "plan", .isIn, $0.map(Value.string))]
         }
-        if let row = staying.first(where: {
-            (asked.condition + (plans ?? [])).implies($0.group.condition)
-        }) {
-            return [.exceptionDecides(key, self.list([row]))]
+        let users = UserGroup(asked.condition + (plans ?? []), at: asked.share)
+        if let row = staying.first(where: { users.condition.implies($0.group.condition) }) {
+            return [.exceptionDecides(key, self.list([row]), Phrase.removeException)]
         }
         let wider = wanted.recipientRows.first {
-            $0.group.share > asked.share && $0.group.covers(asked)
+            $0.group.share > asked.share && $0.group.covers(users)
         }
         return wider.map { [.widerGroupDecides(asked.share, key, self.list([$0]))] } ?? []
     }
@@ -205,7 +211,7 @@ struct SwitchWording {
     func refusal(_ obstacle: FlagSwitch.Obstacle) -> Phrase {
         if case .rollout = obstacle.decider, self.flag.isDivided {
             let main = RecipientRow(FlagGroups(self.flag).groups[0], .rollout)
-            return .weightsDivideOneGroup(self.flag.key, self.list([main]))
+            return .weightsDivideOneGroup(self.flag.key, self.list([main]), Phrase.addOnly)
         }
         let line =
             RecipientRow(obstacle.decider, of: self.flag)?.line(names: self.names) ?? .verbatim("")

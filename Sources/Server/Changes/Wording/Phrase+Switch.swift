@@ -96,10 +96,31 @@ extension Phrase {
         es: "una lista de usuarios, empresas, planes, roles o regiones tiene una entrada vacía"
     )
     static let isOnAlready = Phrase(
-        en:
-            "flag {0} is already on, and keeps its users; to give it to all, run 'bandera flag on {1} --everybody -e {2}'",
-        es:
-            "el flag {0} ya está encendido y conserva sus usuarios; para dárselo a todos, ejecuta 'bandera flag on {1} --everybody -e {2}'"
+        en: "flag {0} is already on, and keeps its users",
+        es: "el flag {0} ya está encendido y conserva sus usuarios"
+    )
+    static let toGiveItToAll = Phrase(
+        en: "{0}; to give it to all, {1}",
+        es: "{0}; para dárselo a todos, {1}"
+    )
+    /// Advice that the panel gives in the words of its own fields.
+    package static let runForEverybody = Phrase(
+        en: "run 'bandera flag on {0} --everybody -e {1}'",
+        es: "ejecuta 'bandera flag on {0} --everybody -e {1}'"
+    )
+    package static let useEverybody = Phrase(en: "use --everybody instead", es: "usa --everybody")
+    package static let addOnly = Phrase(en: "add --only", es: "agrega --only")
+    package static let runOnFirst = Phrase(
+        en: "run 'bandera flag on {0} -e {1}' first",
+        es: "ejecuta antes 'bandera flag on {0} -e {1}'"
+    )
+    package static let scheduleOnFirst = Phrase(
+        en: "schedule 'bandera flag on {0} -e {1}' for an earlier time first",
+        es: "programa antes 'bandera flag on {0} -e {1}' para una hora anterior"
+    )
+    package static let removeException = Phrase(
+        en: "remove the exception (flag remove-exception)",
+        es: "quita la excepción (flag remove-exception)"
     )
     static let nothingScheduled = Phrase(
         en:
@@ -133,15 +154,15 @@ extension Phrase {
     )
     package static let alsoForOthers = Phrase(
         en:
-            "flag {0} is off, but still has users: {1}; to include them, run 'bandera flag on {2} -e {3}' first; to remove them, add --only",
+            "flag {0} is off, but still has users: {1}; to include them, {2}; to remove them, {3}",
         es:
-            "el flag {0} está apagado, pero aún tiene usuarios: {1}; para incluirlos, ejecuta antes 'bandera flag on {2} -e {3}'; para quitarlos, agrega --only"
+            "el flag {0} está apagado, pero aún tiene usuarios: {1}; para incluirlos, {2}; para quitarlos, {3}"
     )
     static let alsoForOthersThen = Phrase(
         en:
-            "flag {0} will be off by then, but still has users: {1}; to include them, schedule 'bandera flag on {2} -e {3}' for an earlier time first; to remove them, add --only",
+            "flag {0} will be off by then, but still has users: {1}; to include them, {2}; to remove them, {3}",
         es:
-            "el flag {0} estará apagado para entonces, pero aún tiene usuarios: {1}; para incluirlos, programa antes 'bandera flag on {2} -e {3}' para una hora anterior; para quitarlos, agrega --only"
+            "el flag {0} estará apagado para entonces, pero aún tiene usuarios: {1}; para incluirlos, {2}; para quitarlos, {3}"
     )
     static let shareOfWhom = Phrase(
         en:
@@ -178,9 +199,9 @@ extension Phrase {
     )
     static let shareIsOfPilot = Phrase(
         en:
-            "{0} % is the new share of {1}; to keep them and add a share of all users, use --everybody instead",
+            "{0} % is the new share of {1}; to keep them and add a share of all users, {2}",
         es:
-            "el {0} % es el nuevo porcentaje de {1}; para conservarlos y agregar un porcentaje de todos los usuarios, usa --everybody"
+            "el {0} % es el nuevo porcentaje de {1}; para conservarlos y agregar un porcentaje de todos los usuarios, {2}"
     )
     static let isOneUser = Phrase(
         en: "{0} is the ID of one user; separate several users with commas",
@@ -204,15 +225,15 @@ extension Phrase {
     )
     static let weightsDivideOneGroup = Phrase(
         en:
-            "flag {0} was not changed: its weights divide only one group with one share, now {1}; name that group, or a wider one with at least its share, or add --only",
+            "flag {0} was not changed: its weights divide only one group with one share, now {1}; name that group, or a wider one with at least its share, or {2}",
         es:
-            "el flag {0} no cambió: sus pesos reparten un solo grupo con un solo porcentaje, ahora {1}; indica ese grupo, o uno más amplio con al menos su porcentaje, o agrega --only"
+            "el flag {0} no cambió: sus pesos reparten un solo grupo con un solo porcentaje, ahora {1}; indica ese grupo, o uno más amplio con al menos su porcentaje, o {2}"
     )
     static let exceptionDecides = Phrase(
         en:
-            "this gives flag {0} to nobody while it is off for {1}; to change that, remove the exception (flag remove-exception)",
+            "this gives flag {0} to nobody while it is off for {1}; to change that, {2}",
         es:
-            "esto no le da el flag {0} a nadie mientras esté apagado para {1}; para cambiarlo, quita la excepción (flag remove-exception)"
+            "esto no le da el flag {0} a nadie mientras esté apagado para {1}; para cambiarlo, {2}"
     )
     static let passesException = Phrase(
         en:
@@ -231,7 +252,7 @@ extension Phrase {
             "{0} solo coincide con versiones de tres partes, y no con 16.4; para incluirlas, agrega (lenient), que requiere el SDK 0.3"
     )
     static let othersKeepFlag = Phrase(
-        en: "flag {0} is already at 100 %; to take it from all other users, add --only",
-        es: "el flag {0} ya está al 100 %; para quitárselo a los demás usuarios, agrega --only"
+        en: "flag {0} is already at 100 %; to take it from all other users, {1}",
+        es: "el flag {0} ya está al 100 %; para quitárselo a los demás usuarios, {1}"
     )
 }

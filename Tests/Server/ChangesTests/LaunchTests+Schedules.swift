@@ -1,0 +1,95 @@
+import ClusterTestKit
+import Testing
+import VirtualCluster
+
+/// A step that waits reaches the users that its answer named, or is stopped.
+extension LaunchTests {
+    @Test(
+        arguments: ["flag on pay 100%", "flag rollout pay 100"],
+        ["flag off pay --plan A", "schedule cancel #", "schedule move # --at 3h"]
+    )
+    func aRampStopsWithTheStepThatNamesItsGroup(second: String, incident: String) throws {
+        try self.run("flag on pay --user pilot")
+        let first = try self.admin.run("flag on pay 10% --plan A --at 1h")["id"]
+        let later = try self.admin.run("\(second) --at 2h")["id"]
+        let answer = try self.admin.command(incident.replacing("#", with: "\(first)"))
+        #expect(answer.error.contains("this stops change set \(later)"))
+        self.admin.cluster.skip(.seconds(2 * 3_601))
+        #expect(try self.served("--plan B") == [false])
+    }
+
+    @Test func aRampOutlastsAStepThatOnlyRaisesIt() throws {
+        try self.run("flag on pay 10% --plan A")
+        let first = try self.admin.run("flag on pay 50% --at 1h")["id"]
+        try self.run("flag on pay 100% --at 2h", "schedule cancel \(first)")
+        self.admin.cluster.skip(.seconds(2 * 3_601))
+        #expect(try self.served("--plan A", "--plan B") == [true, false])
+    }
+
+    @Test(
+        arguments: ["flag on pay --everybody", "release start pay --steps 10%:1m,100%"],
+        [false, true]
+    )
+    func aGroupOfStagingLimitsNoLaunchForEverybody(launch: String, isScheduled: Bool) throws {
+        try self.run(
+            "flag on pay --company bank -e staging",
+            Self.promote,
+            "flag on pay",
+            "flag on pay --plan A -e staging"
+        )
+        if isScheduled { try self.run("\(Self.promote) --at 2h") }
+        try self.run(launch)
+        self.admin.cluster.skip(.seconds(3_600))
+        if !isScheduled { try self.run("flag on pay --plan C -e staging", Self.promote) }
+        self.admin.cluster.skip(.seconds(3_601))
+        #expect(try self.served("--plan B") == [true])
+    }
+
+    @Test(arguments: ["--plan A", "--everybody"])
+    func thePromotionOfAShareAsksForAPercentage(group: String) throws {
+        try self.run("flag on pay 25% \(group) -e staging")
+        #expect(try self.admin.command(Self.promote).error.contains("name a percentage"))
+    }
+
+    @Test func theStopOfAPlanStopsTheLaunchForItsCompanyAndNamesOthers() throws {
+        try self.run("plan put A", "company put globex --plan A", "flag on pay 20% --plan A")
+        let company = try self.admin.run("flag on pay --company globex --at 1h")["id"]
+        #expect(
+            try self.admin.command("flag off pay --plan A").error.contains(
+                "stops change set \(company)"
+            )
+        )
+        let user = try self.admin.run("flag on pay --user ana --at 1h")["id"]
+        #expect(
+            try self.admin.command("flag off pay --role GUEST").error.contains(
+                "against change set \(user)"
+            )
+        )
+    }
+
+    @Test func noUndoPutsACompanyBehindTheStopOfItsPlan() throws {
+        try self.run(
+            "plan put A",
+            "company put globex --plan A",
+            "flag on pay --user ana",
+            "flag on pay --company globex"
+        )
+        let id = try self.admin.run("flag off pay --company globex")["id"]
+        try self.run("flag off pay --plan A")
+        #expect(try self.admin.refusal("undo \(id) --yes").contains("nothing was"))
+    }
+
+    @Test func aCompanysShareBelowThatOfItsPlanSaysSo() throws {
+        try self.run(
+            "plan put A",
+            "company put globex --plan A",
+            "flag on pay --plan A",
+            "flag off pay --company globex"
+        )
+        #expect(
+            try self.admin.command("flag on pay 30% --company globex").error.contains(
+                "more than 30 %"
+            )
+        )
+    }
+}
