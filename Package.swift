@@ -122,7 +122,7 @@ let layers: KeyValuePairs<String, [Target]> = [
         ),
         library(
             "Importing",
-            "Advice BanderaClientProtocol BanderaCrypto BanderaPatterns Declarative Flags"
+            "Advice BanderaClientProtocol BanderaCrypto BanderaPatterns Declarative FlagStore Flags"
         ),
         library(
             "Events",

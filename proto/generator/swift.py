@@ -19,6 +19,7 @@ import labels
 import methods
 import openapi
 import samples
+import setroutes
 import tools
 import web
 from contract import File, Message, load
@@ -80,6 +81,7 @@ def main() -> None:
     samples.write(contract, called, sources / "Corpus")
     offered = web.operations(contract, called, methods.case)
     (sources / "Gateway" / "Generated" / "Routes.swift").write_text(web.routes(contract, offered))
+    (sources / "Gateway" / "Generated" / "SetRoutes.swift").write_text(setroutes.write(contract, called))
     (sources / "MCP" / "Generated" / "Tools.swift").write_text(tools.write(contract, offered))
     described = openapi.write(contract, offered)
     (sources / "Gateway" / "Generated" / "APIDocuments.swift").write_text(apipage.documents(described))

@@ -15,7 +15,7 @@ extension AdministrationClient {
         let step = Command.tenancy(TenancyCommand(kind: .pruneHistory(organization, end)))
         var oldest = AuditRequest(organization: organization, limit: 1)
         while true {
-            oldest.atLeast = try await self.write(step, on: WriteTerms(reason: reason)).revision
+            oldest.atLeast = try await self.write(step, on: ChangeTerms(reason: reason)).revision
             guard end < oldest.atLeast, let row = try await self.audit(oldest).rows.first,
                 row.revision <= end
             else { return oldest.atLeast }

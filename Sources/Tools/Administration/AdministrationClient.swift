@@ -54,32 +54,32 @@ package final class AdministrationClient: Sendable {
         _ command: Command,
         timeout: Duration? = nil
     ) async throws(BanderaError) -> Revision {
-        try await self.write(command, on: WriteTerms(), timeout: timeout).revision
+        try await self.write(command, on: ChangeTerms(), timeout: timeout).revision
     }
 
     /// Makes a change on the terms, or only tries it; returns once a majority has it on disk.
     package func write(
         _ command: Command,
-        on terms: WriteTerms,
+        on terms: ChangeTerms,
+        timeout: Duration? = nil
+    ) async throws(BanderaError) -> WriteResponse {
+        try await self.write(WriteRequest(command, on: terms), timeout: timeout)
+    }
+
+    /// The same for a whole request, whose session it sets.
+    package func write(
+        _ write: WriteRequest,
         timeout: Duration? = nil
     ) async throws(BanderaError) -> WriteResponse {
         let deadline = self.deadline(timeout)
-        var request = WriteRequest(
-            command: command,
-            reason: terms.reason,
-            basedOn: terms.basedOn,
-            isDryRun: terms.isDryRun,
-            isProposal: terms.isProposal,
-            choosesClientSide: terms.choosesClientSide,
-            writesFloats: terms.writesFloats
-        )
+        var request = write
         // What changes nothing may be repeated, and what opens a session has none yet. An emergency
         // does not wait behind ordinary writes for a session to be opened: repeated, it makes the
         // flag what it is already, and at worst raises a second alert. Upon a revision it would be
         // refused the second time. Going back to a revision could undo another's change instead.
         var needsNoSession = false
-        if case .emergencyRollback = command { needsNoSession = terms.basedOn == nil }
-        if command == .openSession || terms.isDryRun || needsNoSession {
+        if case .emergencyRollback = write.command { needsNoSession = write.basedOn == nil }
+        if write.command == .openSession || write.isDryRun || needsNoSession {
             return try await self.send(request, until: deadline)
         }
         return try await self.inSession(until: deadline) { lease throws(BanderaError) in

@@ -53,7 +53,7 @@ import Testing
         let client = try self.client(cluster, [node.endpoint])
         cluster.loseAnswers(1)
         let command = Command.emergencyRollback(acme, FlagKey("x"))
-        let terms = WriteTerms(reason: "p1")
+        let terms = ChangeTerms(reason: "p1")
         #expect(try await client.write(command, on: terms).revision == Revision(200))
         let attempt = WriteRequest(command: command, reason: "p1")
         #expect(cluster.writes == [attempt, attempt])

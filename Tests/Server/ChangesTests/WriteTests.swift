@@ -63,6 +63,22 @@ struct WriteTests {
         #expect(answer.status == 400 && answer.text.contains("takes no If-Match"))
     }
 
+    @Test(
+        arguments: [
+            ("PUT", "saved-metrics/orders", ["definition": "sum(order)"]),
+            ("POST", "tokens", ["id": "script", "role": "viewer"]),
+        ] as [(String, String, JSON)]
+    )
+    func aWriteThatChecksNoRevisionRefusesOne(verb: String, path: String, body: JSON) throws {
+        let answer = try Acme.start().request(
+            verb,
+            "/api/v1/organizations/acme/\(path)",
+            body,
+            headers: ["if-match": "1"]
+        )
+        #expect(answer.status == 400 && answer.text.contains("If-Match"))
+    }
+
     @Test func aDryRunSaysWhatWouldChange() throws {
         let admin = try Acme.start()
         try admin.run("flag create checkout")

@@ -201,6 +201,10 @@ extension WriteRequest {
         try self.command.checkOrigin()
         try self.command.checkNames()
         try self.checkFormat(format)
+        // Nothing is overwritten by what must not exist yet.
+        guard self.basedOn ?? .zero == .zero || self.command.takesBasis else {
+            throw .invalid(.commandTakesNoBasis)
+        }
     }
 
     /// The threads on which it is prepared, if not on the event loop.
@@ -213,6 +217,28 @@ extension WriteRequest {
 }
 
 extension Command {
+    /// Whether it can be based on a revision, which the state machine then compares with that of its object.
+    fileprivate var takesBasis: Bool {
+        switch self {
+        case .putOrganization, .putEnvironment, .putPlan, .putCompany, .removePlan, .removeCompany,
+            .putMember, .removeMember, .revokeToken, .putSegment, .removeSegment,
+            .updateFlag, .archiveFlag, .restoreFlag, .setOverride, .removeOverride,
+            .startRelease, .controlRelease:
+            return true
+        // Nothing that changed meanwhile is a reason to refuse it.
+        case .emergencyRollback: return true
+        case .tenancy(let command):
+            switch command.kind {
+            case .deleteFlag, .removeEnvironment, .removeOrganization, .signOutMember,
+                .decideProposal, .startExperiment, .stopExperiment, .changeGuardrails, .putCodeScan,
+                .removeCodeScan, .changeOverrides:
+                return true
+            default: return false
+            }
+        default: return false
+        }
+    }
+
     /// Warnings about expressions compile the stored ones too, and those about a token read all subscribers.
     fileprivate var hasCostlyWarnings: Bool {
         if case .revokeToken = self { true } else { self.hasPatterns }

@@ -77,14 +77,8 @@ private struct ClientTools: ToolBackend {
 
     /// Writes in a session, so that a retry on another node is applied once.
     func write(_ request: WriteRequest) async throws(ToolFailure) -> WriteResponse {
-        let terms = WriteTerms(
-            reason: request.reason,
-            basedOn: request.basedOn,
-            isDryRun: request.isDryRun,
-            isProposal: request.isProposal
-        )
         do throws(BanderaError) {
-            return try await self.client.write(request.command, on: terms)
+            return try await self.client.write(request)
         } catch {
             throw ToolFailure(error.message)
         }

@@ -13,7 +13,7 @@ struct ApplyRun {
     let steps: [ApplyStep]
     /// The environments or the organization of the steps.
     let subject: String
-    private let terms: WriteTerms
+    private let terms: CommandTerms
     private var sets: [StepSet]
     /// The state that the steps start from, if the command line has read it.
     private var current = CurrentState()
@@ -32,7 +32,7 @@ struct ApplyRun {
         in subject: String,
         from current: CurrentState,
         source: String,
-        on terms: WriteTerms
+        on terms: CommandTerms
     ) {
         self.steps = steps
         self.subject = subject
@@ -46,7 +46,7 @@ struct ApplyRun {
         _ answer: ChangeResponse,
         to request: ApplyRequest,
         in subject: String,
-        on terms: WriteTerms
+        on terms: CommandTerms
     ) {
         let steps = answer.steps
         self.steps = steps
@@ -231,6 +231,6 @@ struct ApplyRun {
 
 extension ChangeSetMessage {
     fileprivate func send(in session: ClusterSession) async throws(BanderaError) -> ChangeResponse {
-        try await session.client.call(self)
+        try await session.callShowingProgress(self)
     }
 }

@@ -19,11 +19,13 @@ extension ClusterSession {
         _ request: Request
     ) async throws(BanderaError) -> Request.Answer? {
         if let files = request as? ApplyRequest {
-            guard files.sourceName.isEmpty else { return try await self.client.call(request) }
+            guard files.sourceName.isEmpty else {
+                return try await self.callShowingProgress(request)
+            }
             guard FileLimits.node.admits(files.files) else { return nil }
         }
         do {
-            return try await self.client.call(request)
+            return try await self.callShowingProgress(request)
         } catch {
             guard
                 [.formatLevel, .invalidFile].contains(error.reason)

@@ -1,6 +1,6 @@
-internal import Advice
 internal import Declarative
 internal import Experiments
+internal import FlagStore
 internal import Flags
 
 /// Files with one object, which the options of commands name.

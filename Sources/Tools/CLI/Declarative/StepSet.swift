@@ -19,7 +19,7 @@ struct StepSet: Sendable {
     static func all(
         of steps: [ApplyStep],
         source: String = "",
-        on terms: WriteTerms = WriteTerms()
+        on terms: CommandTerms = CommandTerms()
     ) -> [StepSet] {
         Dictionary(grouping: steps.indices) { steps[$0].organization }
             .sorted { $0.value[0] < $1.value[0] }
@@ -31,7 +31,7 @@ struct StepSet: Sendable {
                     terms: ChangeTerms(listed: 1),
                     source: source
                 )
-                request.terms.take(terms)
+                request.take(terms)
                 return StepSet(
                     organization: organization,
                     steps: own,

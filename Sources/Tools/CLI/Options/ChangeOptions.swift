@@ -1,6 +1,7 @@
 internal import Administration
 internal import ArgumentParser
 internal import BanderaClient
+internal import BanderaClientProtocol
 internal import Flags
 
 /// The options of commands whose changes are recorded in the history.
@@ -11,8 +12,8 @@ struct ReasonOptions: ParsableArguments {
     @OptionGroup var trial: TrialOption
 
     /// The terms that the options describe.
-    var terms: WriteTerms {
-        WriteTerms(reason: self.reason, isDryRun: self.trial.isDryRun)
+    var terms: CommandTerms {
+        CommandTerms(ChangeTerms(reason: self.reason, isDryRun: self.trial.isDryRun))
     }
 }
 
@@ -78,7 +79,7 @@ struct ChangeSetOptions: ParsableArguments {
     @OptionGroup var confirmation: YesOption
 
     /// The terms that the options describe.
-    var terms: WriteTerms { WriteTerms(self.why, self.confirmation, self.waiting) }
+    var terms: CommandTerms { CommandTerms(self.why, self.confirmation, self.waiting) }
 }
 
 /// The options of commands that change one object, and can be proposed or scheduled.
@@ -89,8 +90,8 @@ struct ChangeOptions: ParsableArguments {
     @OptionGroup var confirmation: YesOption
 
     /// The terms that the options describe.
-    var terms: WriteTerms {
-        var terms = WriteTerms(self.why, self.confirmation, self.waiting)
+    var terms: CommandTerms {
+        var terms = CommandTerms(self.why, self.confirmation, self.waiting)
         terms.basedOn = self.basis.revision
         return terms
     }
@@ -108,14 +109,14 @@ struct ImmediateChangeOptions: ParsableArguments {
     @OptionGroup var confirmation: YesOption
 
     /// The terms that the options describe.
-    var terms: WriteTerms {
-        var terms = WriteTerms(self.why, self.confirmation, nil)
+    var terms: CommandTerms {
+        var terms = CommandTerms(self.why, self.confirmation, nil)
         (terms.isProposal, terms.basedOn) = (self.isProposal, self.basis.revision)
         return terms
     }
 }
 
-extension WriteTerms {
+extension CommandTerms {
     fileprivate init(_ why: ReasonOptions, _ confirmation: YesOption, _ waiting: WaitingOptions?) {
         self = why.terms
         (self.asksBeforeLoss, self.isUnattended) = (!confirmation.yes, confirmation.yes)

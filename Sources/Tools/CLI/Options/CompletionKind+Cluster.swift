@@ -1,8 +1,8 @@
 internal import Administration
-internal import Advice
 internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
+internal import FlagStore
 internal import Flags
 
 /// Completions that ask the cluster; a shell waits for them, so they give up soon, and in silence.

@@ -1,6 +1,7 @@
 internal import Administration
 internal import ArgumentParser
 internal import BanderaClient
+internal import BanderaClientProtocol
 
 /// What a person says who removes something with everything in it.
 struct RemovalOption: ParsableArguments {
@@ -17,7 +18,7 @@ struct RemovalOption: ParsableArguments {
     /// - Parameter warning: what happens, in a sentence.
     func check(
         _ id: String,
-        on terms: WriteTerms,
+        on terms: CommandTerms,
         _ warning: String
     ) throws(CommandFailure) {
         guard terms.isDryRun || Confirmation.isTyped(id, given: self.confirm, warning) else {

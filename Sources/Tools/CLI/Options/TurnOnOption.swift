@@ -14,7 +14,7 @@ struct TurnOnOption: ParsableArguments {
     func request(
         for start: Command,
         of key: FlagKey,
-        on terms: WriteTerms,
+        on terms: CommandTerms,
         _ session: ClusterSession
     ) async throws -> ChangeRequest? {
         guard self.turnOn else { return nil }

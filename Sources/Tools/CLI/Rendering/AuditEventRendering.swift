@@ -1,4 +1,5 @@
 internal import BanderaClientProtocol
+internal import Declarative
 internal import Flags
 internal import TimeZones
 
@@ -65,7 +66,7 @@ struct AuditEventRendering: Sendable {
 
     private static func object(_ row: AuditRow) -> String {
         let isInEnvironment = !row.environment.isEmpty && row.kind != "environment"
-        return "\(row.kind) \(isInEnvironment ? "\(row.environment)/" : "")\(row.subject)"
+        return "\(row.kind) \(isInEnvironment ? "\(row.environment)/" : "")\(row.wholeSubject)"
     }
 
     /// The line for an event.

@@ -140,6 +140,7 @@ enum ProposalRendering {
         switch proposal.experimentCommand?.kind {
         case .startExperiment(_, _, let plan):
             return ["Starts an experiment"] + rendering.lines(plan)
+        case .stopExperiment(_, _, winner: ""): return ["Stops the experiment without a winner"]
         case .stopExperiment(_, let key, let winner):
             return [
                 Table.printable("Stops the experiment with the winner \"\(winner)\""),

@@ -9,17 +9,17 @@ extension ChangeSetMessage {
     ///
     /// On a terminal it asks before users lose a feature, and then makes only the changes of that plan.
     @discardableResult
-    func submit(in session: ClusterSession, on terms: WriteTerms) async throws -> ChangeResponse {
+    func submit(in session: ClusterSession, on terms: CommandTerms) async throws -> ChangeResponse {
         try await session.offeringProposal(on: terms) { try await self.send(in: session, on: $0) }
     }
 
     /// The environments that it would change.
     func plannedEnvironments(
         in session: ClusterSession,
-        on terms: WriteTerms
+        on terms: CommandTerms
     ) async throws -> [String] {
         var trial = self
-        trial.terms.take(terms)
+        trial.take(terms)
         trial.terms.isDryRun = true
         return try await session.client.call(trial).environments
     }
@@ -55,15 +55,15 @@ extension ChangeSetMessage {
 
     private func send(
         in session: ClusterSession,
-        on terms: WriteTerms
+        on terms: CommandTerms
     ) async throws -> ChangeResponse {
         var request = self
-        request.terms.take(terms)
+        request.take(terms)
         let mayLose = terms.asksBeforeLoss && !terms.isDryRun && !terms.isProposal
         if mayLose, Confirmation.isPossible {
             var trial = request
             trial.terms.isDryRun = true
-            let plan = try await session.client.call(trial)
+            let plan = try await session.callShowingProgress(trial)
             // The write itself reports missing approvals.
             if plan.approvals == 0 {
                 plan.warnings.forEach(StandardStreams.warnOnce)
@@ -72,7 +72,7 @@ extension ChangeSetMessage {
                 request.terms.confirm(plan)
             }
         }
-        let response = try await session.client.call(request)
+        let response = try await session.callShowingProgress(request)
         response.warnings.forEach(StandardStreams.warnOnce)
         if mayLose, !Confirmation.isPossible {
             response.effects.losses.forEach(StandardStreams.warnOnce)
@@ -95,28 +95,22 @@ extension ChangeSetMessage {
     }
 }
 
-extension ChangeTerms {
-    /// Takes the options of a command.
-    mutating func take(_ terms: WriteTerms) {
-        self.reason = terms.reason
-        self.at = terms.at
-        self.isDryRun = terms.isDryRun
-        self.isProposal = terms.isProposal
+extension ChangeSetMessage {
+    /// Takes the terms of a command; in a list of changes, each has its own basis.
+    mutating func take(_ terms: CommandTerms) {
+        let listed = self.terms.listed
+        self.terms = terms.change
+        self.terms.listed = listed
+        if self is ChangeRequest { self.terms.basedOn = nil }
     }
-
 }
 
 extension ChangeRequest {
     /// A request for commands, each with the terms that concern a single write.
-    init(_ commands: [Command], of organization: String, on terms: WriteTerms) {
-        let writes = commands.map { command in
-            WriteRequest(
-                command: command,
-                basedOn: terms.basedOn,
-                choosesClientSide: terms.choosesClientSide,
-                writesFloats: terms.writesFloats
-            )
-        }
+    init(_ commands: [Command], of organization: String, on terms: CommandTerms) {
+        var own = terms
+        own.change = ChangeTerms(basedOn: terms.basedOn)
+        let writes = commands.map(own.write)
         self.init(organization: organization, changes: writes, terms: ChangeTerms())
     }
 }

@@ -8,8 +8,8 @@ internal import Service
 extension ClusterSession {
     /// Makes a change; if it needs approvals, a terminal offers to propose it.
     func offeringProposal<Result>(
-        on terms: WriteTerms,
-        _ make: (WriteTerms) async throws -> Result
+        on terms: CommandTerms,
+        _ make: (CommandTerms) async throws -> Result
     ) async throws -> Result {
         do {
             return try await make(terms)

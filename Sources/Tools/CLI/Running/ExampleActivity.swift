@@ -51,7 +51,7 @@ enum ExampleActivity {
             _ = try await subscriber.waitUntilReady()
             let rollback = try await session.client.write(
                 .emergencyRollback(self.production, self.faulty),
-                on: WriteTerms(reason: "totals off by one cent")
+                on: ChangeTerms(reason: "totals off by one cent")
             )
             try await subscriber.waitForRevision(rollback.revision)
             let archived = try await session.client.write(

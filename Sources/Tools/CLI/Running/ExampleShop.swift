@@ -31,7 +31,7 @@ enum ExampleShop {
         environment.webOrigins = (allowed + missing).joined(separator: " ")
         _ = try await client.write(
             .putEnvironment(environment),
-            on: WriteTerms(reason: "example shop")
+            on: ChangeTerms(reason: "example shop")
         )
     }
 

@@ -118,7 +118,7 @@ enum ExampleTenant {
         in client: AdministrationClient
     ) async throws -> Bool {
         do throws(BanderaError) {
-            _ = try await client.write(command, on: WriteTerms(basedOn: .zero))
+            _ = try await client.write(command, on: ChangeTerms(basedOn: .zero))
             return true
         } catch {
             guard error.code == .alreadyExists || error.code == .stale else { throw error }

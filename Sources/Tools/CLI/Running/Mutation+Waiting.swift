@@ -10,7 +10,7 @@ extension Mutation {
     /// - Throws: if a node or a subscriber does not confirm within `limit`, after printing the answer.
     func run(
         in session: ClusterSession,
-        on terms: WriteTerms,
+        on terms: CommandTerms,
         waiting limit: Duration?
     ) async throws {
         guard limit == nil || terms.at.isEmpty else {

@@ -61,7 +61,7 @@ struct Mutation: Sendable {
 
     /// Makes the change, or only checks it for a dry run, and prints the result.
     @discardableResult
-    func run(in session: ClusterSession, on terms: WriteTerms) async throws -> Revision {
+    func run(in session: ClusterSession, on terms: CommandTerms) async throws -> Revision {
         guard !self.needsChangeSet(on: terms) else {
             var terms = terms
             terms.basedOn = terms.basedOn ?? self.basis
@@ -90,13 +90,13 @@ struct Mutation: Sendable {
     }
 
     /// Whether the change can only wait as a change set.
-    func needsChangeSet(on terms: WriteTerms) -> Bool {
+    func needsChangeSet(on terms: CommandTerms) -> Bool {
         if case .removeSegment = self.command, terms.isProposal { return true }
         return !terms.at.isEmpty
     }
 
     /// The answer that is printed, with the action as the command line names it.
-    func answer(_ response: WriteResponse, on terms: WriteTerms = WriteTerms()) -> WriteAnswer {
+    func answer(_ response: WriteResponse, on terms: CommandTerms = CommandTerms()) -> WriteAnswer {
         var answer = WriteAnswer(
             self.command,
             isDryRun: terms.isDryRun,
@@ -137,7 +137,7 @@ struct Mutation: Sendable {
     }
 
     /// Sends the change; if the object was changed in the meantime, the error lists how.
-    func write(in session: ClusterSession, on terms: WriteTerms) async throws -> WriteResponse {
+    func write(in session: ClusterSession, on terms: CommandTerms) async throws -> WriteResponse {
         do throws(FlagsError) {
             var patterns = PatternBudget.preliminary
             try patterns.check(self.command)
@@ -155,7 +155,7 @@ struct Mutation: Sendable {
             var trial = terms
             trial.isDryRun = true
             // The write itself reports a refusal.
-            if let response = try? await session.client.write(self.command, on: trial) {
+            if let response = try? await session.client.write(trial.write(self.command)) {
                 response.warnings.forEach(StandardStreams.warnOnce)
                 try Confirmation.confirm(
                     response.effects,
@@ -165,7 +165,7 @@ struct Mutation: Sendable {
             }
         }
         do throws(BanderaError) {
-            let response = try await session.client.write(self.command, on: terms)
+            let response = try await session.client.write(terms.write(self.command))
             response.warnings.forEach(StandardStreams.warnOnce)
             if mayLose, !Confirmation.isPossible {
                 response.effects.losses.forEach(StandardStreams.warnOnce)
@@ -216,7 +216,7 @@ struct Mutation: Sendable {
     static func run(
         _ options: ConnectionOptions,
         doing what: String,
-        on terms: WriteTerms,
+        on terms: CommandTerms,
         _ make: (ClusterSession) async throws -> Mutation
     ) async throws {
         try await ClusterSession.run(options, doing: what) { session in

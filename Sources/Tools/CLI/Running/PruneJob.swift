@@ -112,7 +112,7 @@ struct PruneJob {
             let step = TenancyCommand(kind: .pruneUsage(self.organization, self.before, hash))
             self.revision = try await self.client.write(
                 .tenancy(step),
-                on: WriteTerms(reason: reason)
+                on: ChangeTerms(reason: reason)
             ).revision
         }
     }

@@ -3,7 +3,7 @@ internal import Flags
 
 extension APICall {
     /// Passes `If-Match` to the methods that take it, and refuses options that a change would ignore.
-    func withOptions(_ terms: WriteOptions) throws(FlagsError) -> APICall {
+    func withOptions(_ terms: ChangeTerms) throws(FlagsError) -> APICall {
         switch self.kind {
         case .read(.putChannel(var request)):
             request.basedOn = terms.basedOn ?? request.basedOn
@@ -17,22 +17,16 @@ extension APICall {
         case .read(.editSegment(var request)):
             request.terms.basedOn = terms.basedOn
             return .read(request, MethodCall.editSegment)
-        case .read(let call) where call.request is any ChangeSetMessage:
-            try terms.refuseBasis()
-            return self
-        case .read(.testChannel), .administer:
-            try terms.refuseBasis()
+        case .read(let call) where !type(of: call.request).method.isWrite: return self
+        case .read, .administer:
+            if let basis = terms.basedOn {
+                let header = basis == .zero ? "If-None-Match" : "If-Match"
+                throw FlagsError(.invalidDocument, "this request takes no \(header): omit it")
+            }
             guard terms.isProposal || terms.isDryRun else { return self }
             let option = terms.isProposal ? "proposal" : "dry_run"
             throw FlagsError(.invalidDocument, "this request has no \(option)", member: option)
-        default: return self
+        case .change, .acknowledge, .report: return self
         }
-    }
-}
-
-extension WriteOptions {
-    fileprivate func refuseBasis() throws(FlagsError) {
-        guard self.basedOn != nil else { return }
-        throw FlagsError(.invalidDocument, "this request takes no If-Match: omit it")
     }
 }

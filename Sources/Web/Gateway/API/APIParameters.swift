@@ -1,26 +1,15 @@
 internal import BanderaClientProtocol
 internal import Flags
 
-/// On which terms a change is made.
-struct WriteOptions: Sendable {
-    var reason = ""
-    /// What is to be removed with all that it has.
-    var confirmed = ""
-    var basedOn: Revision?
-    var isDryRun = false
-    var isProposal = false
-    /// The time for which the change is scheduled; `nil` for now.
-    var at: String?
-    var choosesClientSide = false
-    var writesFloats = false
-    /// When the object was created, and by which command if this request repeats that one.
-    var creation: (revision: Revision, command: Command)?
-}
-
 /// Everything that a request says, wherever it stands.
 struct APIParameters {
-    private(set) var terms = WriteOptions()
+    private(set) var terms = ChangeTerms()
     private(set) var document: Value
+    /// What is to be removed with all that it has.
+    private var confirmed = ""
+    /// As in `WriteRequest`.
+    private var choosesClientSide = false
+    private var writesFloats = false
 
     init(
         _ request: WebRequest,
@@ -58,7 +47,7 @@ struct APIParameters {
                     member: parameter.name
                 )
             }
-            guard try !self.terms.take(parameter, isChange: route.takesOptions) else { continue }
+            guard try !self.take(parameter, isChange: route.takesOptions) else { continue }
             try route.check(parameter)
             try add(Value.Field(name: parameter.name, value: try Self.value(of: parameter)))
         }
@@ -81,7 +70,7 @@ struct APIParameters {
             var body = try route.value(request.body)
             if case .object(let members) = body, let names = route.names {
                 try Self.check(members.count, "members in the body")
-                self.terms.choosesClientSide = members.contains {
+                self.choosesClientSide = members.contains {
                     $0.name == "client_side" && $0.value == .bool(true)
                 }
                 let changes = route.verb == .patch ? try Self.changes(members, present) : members
@@ -90,7 +79,7 @@ struct APIParameters {
                     !names.contains(field.name) && variables.contains { $0.name == field.name }
                 }
             }
-            self.terms.writesFloats = body.writesFloats(in: request.body)
+            self.writesFloats = body.writesFloats(in: request.body)
             try add(Value.Field(name: name, value: body))
         }
         // The platform stands where no organization is named.
@@ -226,23 +215,17 @@ struct APIParameters {
     }
 }
 
-extension WriteOptions {
-    /// The write of a command with these options.
-    func write(_ command: Command) -> WriteRequest {
-        WriteRequest(
-            command: command,
-            reason: self.reason,
-            basedOn: self.basedOn,
-            isDryRun: self.isDryRun,
-            isProposal: self.isProposal,
-            choosesClientSide: self.choosesClientSide,
-            writesFloats: self.writesFloats
-        )
+extension APIParameters {
+    /// The write of a command on some terms, as the body has spelled it.
+    func write(_ command: Command, on terms: ChangeTerms) -> WriteRequest {
+        var write = WriteRequest(command, on: terms)
+        (write.choosesClientSide, write.writesFloats) = (self.choosesClientSide, self.writesFloats)
+        return write
     }
 
     /// Refuses a time for a request that would be carried out at once.
     func checkTime(of call: APICall) throws(FlagsError) {
-        guard self.at != nil else { return }
+        guard !self.terms.at.isEmpty else { return }
         if case .change(let command) = call.kind, ChangePart(command).isAllowed { return }
         throw FlagsError(.invalidDocument, "this request cannot be scheduled", member: "at")
     }
@@ -251,7 +234,7 @@ extension WriteOptions {
     ///
     /// Many clients shorten `…/production/flags/..` to the address of the environment.
     func checkConfirmation(of call: APICall) throws(FlagsError) {
-        guard case .change(.tenancy(let command)) = call.kind, !self.isDryRun else { return }
+        guard case .change(.tenancy(let command)) = call.kind, !self.terms.isDryRun else { return }
         let name: String
         switch command.kind {
         case .removeOrganization(let id): name = id
@@ -267,17 +250,17 @@ extension WriteOptions {
     }
 
     /// Takes a parameter that says how a change is made; whether it is one.
-    fileprivate mutating func take(
+    private mutating func take(
         _ parameter: WebAddress.Parameter,
         isChange: Bool
     ) throws(FlagsError) -> Bool {
         guard isChange else { return false }
         switch parameter.name {
-        case "reason": self.reason = parameter.value
-        case "at": self.at = try ChangeTerms.checkedTime(parameter.value)
+        case "reason": self.terms.reason = parameter.value
+        case "at": self.terms.at = try ChangeTerms.checkedTime(parameter.value)
         case "confirm": self.confirmed = parameter.value
-        case "dry_run": self.isDryRun = try parameter.isOn()
-        case "proposal": self.isProposal = try parameter.isOn()
+        case "dry_run": self.terms.isDryRun = try parameter.isOn()
+        case "proposal": self.terms.isProposal = try parameter.isOn()
         default: return false
         }
         return true

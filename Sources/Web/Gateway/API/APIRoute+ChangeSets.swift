@@ -3,11 +3,10 @@ internal import BanderaWire
 internal import Flags
 internal import Service
 
-/// Operations that make or show change sets.
+/// The operations on change sets whose requests say something else than their messages.
 extension APIRoute {
     static let ofChangeSets: [APIRoute] = [
-        .makeChanges, .getChangeSet, .undo, .promoteFlags, .cloneFlag, .compareEnvironments,
-        .resubmit, .retryRelease, .switchFlag, .undoLast, .editSegment("add"),
+        .makeChanges, .getChangeSet, .compareEnvironments, .undoLast, .editSegment("add"),
         .editSegment("remove"),
     ]
 
@@ -48,20 +47,6 @@ extension APIRoute {
         return APICall(kind: .read(.changeSets(request)), packer: ChangeSetPacker())
     }
 
-    private static let undo = APIRoute(
-        .post,
-        Self.sets + [.name("id"), .word("undo")],
-        body: .members,
-        names: ["organization", "id"] + Self.terms
-    ) { reader throws(FlagsError) in
-        let request = UndoRequest(
-            organization: try reader.text("organization"),
-            id: try reader.revision("id"),
-            terms: try ChangeTerms(reading: reader)
-        )
-        return .read(request, MethodCall.undo)
-    }
-
     private static let undoLast = APIRoute(
         .post,
         [.word("organizations"), .name("organization"), .word("undo")],
@@ -97,86 +82,6 @@ extension APIRoute {
         return .read(request, MethodCall.undo)
     }
 
-    private static let resubmit = APIRoute(
-        .post,
-        Self.sets + [.name("id"), .word("resubmit")],
-        body: .members,
-        names: ["organization", "id"] + Self.terms
-    ) { reader throws(FlagsError) in
-        let request = ResubmitRequest(
-            organization: try reader.text("organization"),
-            id: try reader.revision("id"),
-            terms: try ChangeTerms(reading: reader)
-        )
-        return .read(request, MethodCall.resubmit)
-    }
-
-    private static let retryRelease = APIRoute(
-        .post,
-        [
-            .word("environments"), .pair("environment"), .word("flags"), .name("key"),
-            .word("retry-release"),
-        ],
-        body: .members,
-        names: ["environment", "key"] + Self.terms
-    ) { reader throws(FlagsError) in
-        let environment = try reader.environment("environment")
-        let request = RetryReleaseRequest(
-            organization: environment.organization,
-            environment: environment.environment,
-            key: FlagKey(try reader.text("key")),
-            terms: try ChangeTerms(reading: reader)
-        )
-        return .read(request, MethodCall.retryRelease)
-    }
-
-    private static let switchFlag = APIRoute(
-        .post,
-        [
-            .word("environments"), .pair("environment"), .word("flags"), .name("key"),
-            .word("switch"),
-        ],
-        body: .members,
-        names: [
-            "environment", "key", "on", "rollout_percentage", "users", "companies", "plans",
-            "roles",
-            "regions", "condition", "everybody", "only", "after_rollback", "remove_exception",
-        ] + Self.terms
-    ) { reader throws(FlagsError) in
-        let environment = try reader.environment("environment")
-        guard reader.has("on") else {
-            throw FlagsError(.invalidDocument, "on must be true or false", member: "on")
-        }
-        let request = SwitchFlagRequest(
-            organization: environment.organization,
-            environment: environment.environment,
-            key: FlagKey(try reader.text("key")),
-            isOn: try reader.bool("on", default: false),
-            rollout: try reader.percentageIfAny("rollout_percentage"),
-            users: try reader.texts("users"),
-            companies: try reader.texts("companies"),
-            plans: try reader.texts("plans"),
-            roles: try reader.texts("roles"),
-            regions: try reader.texts("regions"),
-            condition: try reader.text("condition", default: ""),
-            isForEverybody: try reader.bool("everybody", default: false),
-            isExclusive: try reader.bool("only", default: false),
-            isAfterRollback: try reader.bool("after_rollback", default: false),
-            terms: try ChangeTerms(reading: reader),
-            removesException: try reader.bool("remove_exception", default: false)
-        )
-        // An empty list from a script must not mean everybody.
-        for name in ["users", "companies", "plans", "roles", "regions", "condition"]
-        where [[], ""].contains(reader.value(name)) {
-            throw FlagsError(
-                .invalidDocument,
-                "\(name) is empty: name somebody, or omit it",
-                member: name
-            )
-        }
-        return .read(request, MethodCall.switchFlag)
-    }
-
     /// The router adds the body, which is a file.
     private static func editSegment(_ verb: String) -> APIRoute {
         APIRoute(
@@ -204,47 +109,6 @@ extension APIRoute {
         }
     }
 
-    private static let promoteFlags = APIRoute(
-        .post,
-        [.word("organizations"), .name("organization"), .word("promotions")],
-        body: .members,
-        names: ["organization", "from", "to", "flags", "include", "exclude", "replace_segments"]
-            + Self.terms
-    ) { reader throws(FlagsError) in
-        let request = PromoteRequest(
-            organization: try reader.text("organization"),
-            from: try reader.text("from"),
-            to: try reader.text("to"),
-            flags: try reader.texts("flags"),
-            include: try reader.texts("include"),
-            exclude: try reader.texts("exclude"),
-            replaceSegments: try reader.bool("replace_segments", default: false),
-            terms: try ChangeTerms(reading: reader)
-        )
-        return .read(request, MethodCall.promote)
-    }
-
-    private static let cloneFlag = APIRoute(
-        .post,
-        [
-            .word("environments"), .pair("environment"), .word("flags"), .name("key"),
-            .word("clone"),
-        ],
-        body: .members,
-        names: ["environment", "key", "new_key", "all_environments"] + Self.terms
-    ) { reader throws(FlagsError) in
-        let environment = try reader.environment("environment")
-        let request = CloneFlagRequest(
-            organization: environment.organization,
-            environment: environment.environment,
-            key: FlagKey(try reader.text("key")),
-            newKey: FlagKey(try reader.text("new_key")),
-            allEnvironments: try reader.bool("all_environments", default: false),
-            terms: try ChangeTerms(reading: reader)
-        )
-        return .read(request, MethodCall.cloneFlag)
-    }
-
     private static let compareEnvironments = APIRoute(
         .get,
         [.word("environments"), .pair("environment"), .word("differences"), .name("other")],
@@ -261,6 +125,23 @@ extension APIRoute {
             limit: try reader.whole("limit", default: 0)
         )
         return .read(request, MethodCall.compareEnvironments)
+    }
+}
+
+extension DocumentReader {
+    /// Refuses a switch that a script has left incomplete: an empty list must not mean everybody.
+    func checkSwitch() throws(FlagsError) {
+        guard self.has("on") else {
+            throw FlagsError(.invalidDocument, "on must be true or false", member: "on")
+        }
+        for name in ["users", "companies", "plans", "roles", "regions", "condition"]
+        where [[], ""].contains(self.value(name)) {
+            throw FlagsError(
+                .invalidDocument,
+                "\(name) is empty: name somebody, or omit it",
+                member: name
+            )
+        }
     }
 }
 

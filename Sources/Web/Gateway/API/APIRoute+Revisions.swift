@@ -81,7 +81,7 @@ extension APICall {
     /// - Returns: the refusal for a caller who has the right to the change; `nil` if there is none.
     mutating func revise(
         _ present: () -> Value?,
-        on terms: inout WriteOptions
+        on terms: inout ChangeTerms
     ) throws(FlagsError) -> Status? {
         guard let revision = self.revision else { return nil }
         guard let document = present(), case .object(let members) = document else {
@@ -89,8 +89,9 @@ extension APICall {
         }
         let reader = try DocumentReader(opening: document, "the object")
         let seen = try reader.revision("revision")
+        var creation: (revision: Revision, command: Command)?
         if case .change(let command) = self.kind, revision.creates {
-            terms.creation = (try reader.revision("created_revision"), command)
+            creation = (try reader.revision("created_revision"), command)
         }
         if let basedOn = terms.basedOn, basedOn < seen {
             self = .change(revision.outdated)
@@ -99,6 +100,7 @@ extension APICall {
             terms.basedOn = max(seen, terms.basedOn ?? seen)
             self = .change(try revision.command(members))
         }
+        self.creation = creation
         return nil
     }
 }

@@ -137,6 +137,8 @@ struct APICall {
     var secret: String?
     /// Set if the change depends on its object as it is now.
     var revision: ObjectRevision?
+    /// When that object was created, and by which command if this request repeats that one.
+    var creation: (revision: Revision, command: Command)?
 
     /// - Parameters:
     ///   - list: the only list of the answer that is meant.

@@ -10,7 +10,8 @@ package enum APIRouter {
 
     /// By the number of parts in their paths.
     private static let routes = Dictionary(
-        grouping: APIRoute.declared + APIRoute.written + APIRoute.ofChangeSets + APIRoute.ofFiles
+        grouping: APIRoute.declared + APIRoute.declaredSets + APIRoute.written
+            + APIRoute.ofChangeSets + APIRoute.ofFiles
             + APIRoute.ofRevisions,
         by: \.partCount
     )
@@ -45,11 +46,11 @@ package enum APIRouter {
             let parameters = try APIParameters(request, for: route, variables, present)
             var call = try route.read(try parameters.reader(of: route.names))
                 .withOptions(parameters.terms)
-            try parameters.terms.checkTime(of: call)
-            try parameters.terms.checkConfirmation(of: call)
+            try parameters.checkTime(of: call)
+            try parameters.checkConfirmation(of: call)
             var terms = parameters.terms
             let refusal = try call.revise(present, on: &terms)
-            var found = Self.found(call, of: request, on: terms)
+            var found = Self.found(call, of: request, with: parameters, on: terms)
             found.refusal = refusal
             return found
         } catch {
@@ -64,7 +65,8 @@ package enum APIRouter {
     private static func found(
         _ call: APICall,
         of request: WebRequest,
-        on terms: WriteOptions
+        with parameters: APIParameters,
+        on terms: ChangeTerms
     ) -> Found {
         switch call.kind {
         case .read(.watch(var watch)):
@@ -103,21 +105,18 @@ package enum APIRouter {
                 asked: .administer(AdministerRequest(command: action))
             )
         case .change(let command):
-            let write = terms.write(command)
-            guard let at = terms.at else {
-                let packer = ChangePacker(command, on: terms, secret: call.secret)
+            let write = parameters.write(command, on: terms)
+            guard !terms.at.isEmpty else {
+                let packer = ChangePacker(command, on: terms, of: call)
                 return Found(packer: packer, asked: .write(write))
             }
-            let set = ChangeRequest(
+            var set = ChangeRequest(
                 organization: command.organization,
                 changes: [write],
-                terms: ChangeTerms(
-                    reason: terms.reason,
-                    isDryRun: terms.isDryRun,
-                    isProposal: terms.isProposal,
-                    at: at
-                )
+                terms: terms
             )
+            // The write has it.
+            set.terms.basedOn = nil
             return Found(packer: DocumentPacker(set), asked: .change(set))
         }
     }

@@ -6,20 +6,22 @@ internal import Service
 /// Writes what came of a change, as the command line does.
 struct ChangePacker: AnswerPacker {
     private let command: Command
-    private let terms: WriteOptions
+    private let terms: ChangeTerms
+    /// As in `APICall`.
     private let secret: String?
+    private let creation: (revision: Revision, command: Command)?
 
-    init(_ command: Command, on terms: WriteOptions, secret: String?) {
+    init(_ command: Command, on terms: ChangeTerms, of call: APICall) {
         self.command = command
         self.terms = terms
-        self.secret = secret
+        (self.secret, self.creation) = (call.secret, call.creation)
     }
 
     func pack(_ message: some WireMessage) -> PackedAnswer {
         guard let response = message as? WriteResponse else {
             preconditionFailure("a change was answered with \(type(of: message))")
         }
-        let creation = self.terms.creation.flatMap { $0.revision == response.revision ? $0 : nil }
+        let creation = self.creation.flatMap { $0.revision == response.revision ? $0 : nil }
         var answer = WriteAnswer(
             creation?.command ?? self.command,
             isDryRun: self.terms.isDryRun,

@@ -42,17 +42,17 @@ extension WriteRequest {
         if route.body == .none { variables += members }
         let body = Array(Value.object(members).json.utf8)
         let request = WebRequest(verb: route.verb.rawValue, address: address, body: body)
-        let (call, options): (APICall, WriteOptions)
+        let (call, parameters): (APICall, APIParameters)
         do throws(FlagsError) {
-            let parameters = try APIParameters(request, for: route, variables) { nil }
-            (call, options) = (try route.read(parameters.reader(of: route.names)), parameters.terms)
+            parameters = try APIParameters(request, for: route, variables) { nil }
+            call = try route.read(parameters.reader(of: route.names))
         } catch {
             throw FlagsError(error.code, .verbatim(route.message(of: error)))
         }
         guard case .change(let command) = call.kind else {
             preconditionFailure("\(operation) is no write")
         }
-        self = options.write(command)
+        self = parameters.write(command, on: parameters.terms)
         if reader.has("based_on") { self.basedOn = try reader.revision("based_on") }
     }
 }

@@ -63,7 +63,7 @@ extension ClusterTests {
                     for command in [first, second] {
                         words.insert(
                             try await Self.refusal("\(role) \(command)") {
-                                let terms = WriteTerms(isDryRun: isDryRun)
+                                let terms = ChangeTerms(isDryRun: isDryRun)
                                 _ = try await caller.write(command, on: terms)
                             }
                         )

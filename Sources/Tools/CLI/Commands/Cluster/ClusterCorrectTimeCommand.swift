@@ -39,7 +39,7 @@ struct ClusterCorrectTimeCommand: AsyncParsableCommand {
                 return
             }
             let terms = self.why.terms
-            let response = try await session.client.write(.cluster(.correctTime), on: terms)
+            let response = try await session.client.write(.cluster(.correctTime), on: terms.change)
             session.answer(ClusterRendering.document(corrected: ahead, at: response.revision))
         }
     }

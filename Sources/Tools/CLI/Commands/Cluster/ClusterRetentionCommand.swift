@@ -54,7 +54,8 @@ struct ClusterRetentionCommand: AsyncParsableCommand {
             if isChange {
                 if !isDryRun { try self.confirm(from: old, to: new) }
                 let command = Command.tenancy(TenancyCommand(kind: .setRetention(new)))
-                revision = try await session.client.write(command, on: self.why.terms).revision
+                revision = try await session.client.write(command, on: self.why.terms.change)
+                    .revision
             }
             let note = isChange && isDryRun ? "\ndry run: nothing was changed" : ""
             let json: Value = [

@@ -31,7 +31,7 @@ struct ApplyOptions: ParsableArguments {
         terms.at = self.waiting.at ?? ""
         let asks = !self.yes && Confirmation.isPossible
         var request = request
-        request.terms.take(terms)
+        request.take(terms)
         request.terms.isDryRun = terms.isDryRun || asks
         var run = try await self.start(request, of: names, on: terms, in: session)
         var confirm: ((ApplyRun) throws -> Void)?
@@ -58,7 +58,7 @@ struct ApplyOptions: ParsableArguments {
     private func start(
         _ request: ApplyRequest,
         of names: String,
-        on terms: WriteTerms,
+        on terms: CommandTerms,
         in session: ClusterSession
     ) async throws -> ApplyRun {
         do throws(BanderaError) {

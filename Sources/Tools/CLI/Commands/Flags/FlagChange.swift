@@ -8,7 +8,7 @@ enum FlagChange {
         _ options: ConnectionOptions,
         _ action: String,
         _ key: FlagKey,
-        on terms: WriteTerms,
+        on terms: CommandTerms,
         _ command: (EnvironmentID) throws -> Command
     ) async throws {
         try await Mutation.run(options, doing: Texts.cannot(action, "flag \(key)"), on: terms) {

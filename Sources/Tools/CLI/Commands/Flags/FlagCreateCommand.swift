@@ -83,7 +83,8 @@ struct FlagCreateCommand: AsyncParsableCommand {
         }
     }
 
-    private func createEverywhere(_ definition: FlagDefinition, on terms: WriteTerms) async throws {
+    private func createEverywhere(_ definition: FlagDefinition, on terms: CommandTerms) async throws
+    {
         let doing = Texts.cannot("create", "flag \(definition.key)")
         try await ClusterSession.run(self.connection, doing: doing) { session in
             let home = try session.settings.requiredEnvironment()

@@ -93,7 +93,7 @@ struct FlagReferencesCommand: AsyncParsableCommand {
         try Self.check(scan)
         let command = Command.tenancy(TenancyCommand(kind: .putCodeScan(scan)))
         let mutation = Mutation("put", "scan", repository, in: environment, command)
-        let terms = WriteTerms(isDryRun: self.trial.isDryRun)
+        let terms = CommandTerms(ChangeTerms(isDryRun: self.trial.isDryRun))
         let response = try await mutation.write(in: session, on: terms)
         session.answer(Self.document(found, upload: mutation.answer(response, on: terms)))
     }

@@ -63,7 +63,7 @@ struct FlagScansRemoveCommand: AsyncParsableCommand {
                 .tenancy(command)
             )
             // `Mutation.run` would read the history, which has no rows for scans.
-            let terms = WriteTerms(isDryRun: self.trial.isDryRun)
+            let terms = CommandTerms(ChangeTerms(isDryRun: self.trial.isDryRun))
             let response = try await mutation.write(in: session, on: terms)
             session.answer(WriteRendering.document(mutation.answer(response, on: terms)))
         }

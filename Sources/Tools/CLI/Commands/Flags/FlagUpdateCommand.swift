@@ -46,7 +46,7 @@ struct FlagUpdateCommand: AsyncParsableCommand {
         ) { .updateFlag($0, key, patch) }
     }
 
-    private var terms: WriteTerms {
+    private var terms: CommandTerms {
         var terms = self.change.terms
         terms.writesFloats = self.fields.writesFloats
         return terms

@@ -1,9 +1,9 @@
 internal import Administration
-internal import Advice
 internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
 internal import Declarative
+internal import FlagStore
 internal import Flags
 
 /// The command `bandera segment`.

@@ -1,9 +1,9 @@
 internal import Administration
-internal import Advice
 internal import ArgumentParser
 internal import BanderaClient
 internal import BanderaClientProtocol
 internal import Changes
+internal import FlagStore
 internal import Flags
 internal import Spreadsheets
 
@@ -171,7 +171,7 @@ struct IDOptions: ParsableArguments {
 
 extension EditSegmentRequest {
     /// Makes the edit in the environment of some options, and prints the result.
-    func run(_ connection: ConnectionOptions, on terms: WriteTerms) async throws {
+    func run(_ connection: ConnectionOptions, on terms: CommandTerms) async throws {
         let doing = Texts.cannot("change", "segment \(self.key)")
         try await ClusterSession.run(connection, doing: doing, limiting: .bulk) { session in
             let place = try session.settings.requiredEnvironment()
@@ -181,7 +181,6 @@ extension EditSegmentRequest {
                 try lookup(self.key)?.joined(lookup).check(against: terms)
             }
             var (request, terms) = (self, terms)
-            request.terms.basedOn = terms.basedOn
             (request.organization, request.environment) = (place.organization, place.environment)
             // The loss is what a removal asks for.
             if self.isRemoval { terms.asksBeforeLoss = false }
@@ -196,7 +195,7 @@ extension ClusterSession {
         _ parts: [ChangePart],
         to known: Segment?,
         in place: EnvironmentID,
-        on terms: WriteTerms
+        on terms: CommandTerms
     ) async throws {
         try known?.check(against: terms)
         try await ChangeRequest(
@@ -210,7 +209,7 @@ extension ClusterSession {
 
 extension Segment {
     /// Refuses a change that is based on an earlier revision.
-    fileprivate func check(against terms: WriteTerms) throws(CommandFailure) {
+    fileprivate func check(against terms: CommandTerms) throws(CommandFailure) {
         guard let basis = terms.basedOn, self.revision > basis else { return }
         let problem =
             basis == .zero

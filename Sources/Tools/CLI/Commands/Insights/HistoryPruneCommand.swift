@@ -78,7 +78,7 @@ struct HistoryPruneCommand: AsyncParsableCommand {
                 // The dry run checks permissions, the organization and the cluster's format level.
                 _ = try await session.client.write(
                     .tenancy(TenancyCommand(kind: .pruneHistory(organization, .zero))),
-                    on: WriteTerms(reason: self.why.reason, isDryRun: true)
+                    on: ChangeTerms(reason: self.why.reason, isDryRun: true)
                 )
                 jobs.append(try await PruneJob(organization, before: before, session.client))
             }

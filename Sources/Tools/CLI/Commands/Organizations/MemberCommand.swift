@@ -21,10 +21,10 @@ struct MemberCommand: AsyncParsableCommand {
     fileprivate static func confirm(
         _ command: Command,
         in session: ClusterSession,
-        on terms: WriteTerms
+        on terms: CommandTerms
     ) async throws {
         guard Confirmation.isPossible, terms.asksBeforeLoss, !terms.isDryRun else { return }
-        let trial = try await session.client.write(command, on: WriteTerms(isDryRun: true))
+        let trial = try await session.client.write(command, on: ChangeTerms(isDryRun: true))
         guard !trial.warnings.isEmpty else { return }
         guard Confirmation.ask("\(trial.warnings.joined(separator: ".\n")). Continue?") else {
             throw CommandFailure.cancelled()

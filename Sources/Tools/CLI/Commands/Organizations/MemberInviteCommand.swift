@@ -70,7 +70,7 @@ struct MemberInviteCommand: AsyncParsableCommand {
                     role: role,
                     displayName: self.shown.name
                 )
-                let response = try await session.client.write(.putMember(member), on: terms)
+                let response = try await session.client.write(.putMember(member), on: terms.change)
                 response.warnings.forEach(StandardStreams.warn)
                 guard !terms.isDryRun else {
                     return session.answer(

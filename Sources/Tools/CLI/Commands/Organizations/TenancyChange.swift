@@ -9,7 +9,7 @@ enum TenancyChange {
         _ action: String,
         _ kind: String,
         _ id: String,
-        on terms: WriteTerms,
+        on terms: CommandTerms,
         _ make: (ClusterSession) async throws -> (organization: String, command: Command)
     ) async throws {
         try await self.run(
@@ -32,7 +32,7 @@ enum TenancyChange {
         _ action: String,
         _ kind: String,
         _ id: String,
-        on terms: WriteTerms,
+        on terms: CommandTerms,
         basedOnReading make: (ClusterSession) async throws -> (
             organization: String, command: Command, basis: Revision?
         )

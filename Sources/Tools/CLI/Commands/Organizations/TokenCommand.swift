@@ -137,7 +137,7 @@ struct TokenCommand: AsyncParsableCommand {
             of token: AccessToken,
             _ client: AdministrationClient
         ) async throws {
-            let trial = try await client.write(.createToken(token), on: WriteTerms(isDryRun: true))
+            let trial = try await client.write(.createToken(token), on: ChangeTerms(isDryRun: true))
             for case .object(let fields) in trial.previews.map(\.after)
             where fields.contains(where: { $0.name == "scopes" }) {
                 return

@@ -148,7 +148,7 @@ struct ProposalCommand: AsyncParsableCommand {
         func run() async throws {
             let id = self.proposal.revision
             let doing = Texts.cannot("comment on", "proposal \(id)")
-            let terms = WriteTerms(isDryRun: self.trial.isDryRun)
+            let terms = CommandTerms(ChangeTerms(isDryRun: self.trial.isDryRun))
             try await Mutation.run(self.connection, doing: doing, on: terms) { session in
                 let environment = try await self.proposal.environment(in: session)
                 let command = TenancyCommand(kind: .commentOnProposal(environment, id, self.text))

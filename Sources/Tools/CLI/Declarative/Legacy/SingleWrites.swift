@@ -63,10 +63,8 @@ struct SingleWrites: Sendable {
         let outcome = await Concurrently.run(Array(steps.indices), limit: self.inFlight) { index in
             var warnings: [String] = []
             for command in steps[index].checkedAlone {
-                let terms = WriteTerms(
-                    reason: self.reason,
-                    basedOn: steps[index].basis,
-                    isDryRun: true
+                let terms = CommandTerms(
+                    ChangeTerms(reason: self.reason, isDryRun: true, basedOn: steps[index].basis)
                 )
                 let mutation = steps[index].mutation(command)
                 warnings += try await mutation.write(in: session, on: terms).warnings
@@ -84,11 +82,8 @@ struct SingleWrites: Sendable {
         for stored in step.stored {
             basis = stored.basis
             for command in stored.commands {
-                let terms = WriteTerms(
-                    reason: self.reason,
-                    basedOn: basis,
-                    choosesClientSide: step.choosesClientSide
-                )
+                var terms = CommandTerms(ChangeTerms(reason: self.reason, basedOn: basis))
+                terms.choosesClientSide = step.choosesClientSide
                 basis = try await stored.mutation(command).write(in: session, on: terms).revision
             }
         }
