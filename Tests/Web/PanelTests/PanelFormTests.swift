@@ -16,6 +16,18 @@ struct PanelFormTests {
         )
     }
 
+    @Test func theLongestListFitsIntoItsReview() throws {
+        var chance = Chance(seed: 1)
+        let digits = Array("0123456789abcdef".utf8)
+        let ids = (0..<3_800_000).map { _ in digits[Int.random(in: 0..<16, using: &chance)] }
+        let carried = try self.form("ids=" + String(decoding: ids, as: UTF8.self)).carried.text
+        let encoded = try #require(
+            carried.split(separator: "\"").max { $0.utf8.count < $1.utf8.count }
+        )
+        #expect(encoded.utf8.count < GatewayLimits.bodyBytesMax)
+        #expect(try self.form("_form=\(encoded)").file("ids") == ids)
+    }
+
     @Test(arguments: 1...50 as ClosedRange<UInt64>)
     func uploadsKeepEveryByte(seed: UInt64) throws {
         var chance = Chance(seed: seed)

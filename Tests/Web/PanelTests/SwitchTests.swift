@@ -98,6 +98,26 @@ struct SwitchTests {
         #expect(try self.gets("--plan A --company globex") != lock.isEmpty)
     }
 
+    @Test func adviceNamesFieldsThatGiveEverybodyAShare() throws {
+        try self.admin.run("flag on dark --role ADMIN")
+        let review = try self.panel.visit(
+            "\(Visitor.home)/do/flag-switch",
+            ["switch": "on dark", "who": "some", "rollout": "5"]
+        ).text
+        #expect(review.contains("choose “Everybody”") && !review.contains("--everybody"))
+        _ = try self.panel.act(
+            "flag-switch",
+            ["switch": "on dark", "who": "everybody", "rollout_of_all": "0.001"]
+        )
+        #expect(try self.gets("--role ADMIN") && !self.gets("--role GUEST"))
+        #expect(try self.admin.output("flag get dark -o table").contains("0.001 %"))
+    }
+
+    @Test func pastedIDsAreSeparatedByCommas() throws {
+        _ = try self.panel.act("segment-list", ["key": "beta", "ids": "u1, u2\r\n\"a, b\""])
+        #expect(try self.admin.run("segment get beta")["included"] == ["u1", "u2", "a, b"])
+    }
+
     @Test func aSecondGroupIsShownAsOneAddition() throws {
         try self.admin.run("flag on dark 60% --role ADMIN")
         let form = ["switch": "on dark", "who": "some", "roles": "GUEST", "rollout": "5"]

@@ -1,6 +1,7 @@
 internal import Advice
 internal import BanderaClientProtocol
 internal import BanderaReleases
+internal import Declarative
 internal import Experiments
 internal import FlagStore
 internal import Flags
@@ -97,7 +98,7 @@ struct AuditSentence: PanelView {
             return name
         }
         guard [.release, .alert, .proposal, .experiment].contains(self.kind) else {
-            return self.row.subject
+            return self.row.wholeSubject
         }
         let fields = self.after.fields
         guard case .string(let name) = fields["subject"] ?? fields["flag"] ?? fields["key"] else {
@@ -124,7 +125,7 @@ struct AuditSentence: PanelView {
     private var kind: ObjectHistoryRow.Kind? { ObjectHistoryRow.Kind(rawValue: self.row.kind) }
 
     private func page(in place: EnvironmentID) -> (PanelSection, [String])? {
-        let name = self.row.subject
+        let name = self.row.wholeSubject
         return switch self.kind {
         case nil: self.row.flag(in: self.store) == nil ? nil : (.flags, [name])
         case .segment: self.store.segment(place, name) == nil ? nil : (.segments, [name])

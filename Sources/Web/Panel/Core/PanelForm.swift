@@ -1,3 +1,4 @@
+internal import BanderaCompression
 internal import BanderaCrypto
 internal import BanderaValues
 internal import BanderaWire
@@ -12,7 +13,7 @@ struct PanelForm: Sendable {
 
     private let fields: [Field]
     private let values: [String: [[UInt8]]]
-    /// The media type and the body that the first step of a change has sent.
+    /// The media type and the body that the first step of a change has sent, compressed if it is large.
     private var source: (type: String, body: [UInt8]) = ("", [])
 
     init(_ fields: [Field]) {
@@ -29,8 +30,16 @@ struct PanelForm: Sendable {
         if form.has("_form") {
             guard let body = Base64Address.decode(form["_form"]) else { throw .unreadableForm }
             source = (form["_type"], body)
-            let earlier = try FormEncoding.fields(body, type: source.type)
+            let text =
+                Gzip.marks(body)
+                ? try? Gzip.decompress(body, bytesMax: PanelLimits.textFormBytesMax) : body
+            guard let text else { throw .unreadableForm }
+            let earlier = try FormEncoding.fields(text, type: source.type)
             form = PanelForm(earlier.filter { !form.has($0.name) } + form.fields)
+        } else if source.body.count > PanelLimits.formBytesMax,
+            source.body.count <= PanelLimits.textFormBytesMax
+        {
+            source.body = Gzip.compress(source.body, level: 1) ?? source.body
         }
         guard source.body.count <= PanelLimits.formBytesMax else { throw .formTooLarge }
         self = form

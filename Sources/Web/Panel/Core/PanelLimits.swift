@@ -2,6 +2,8 @@
 enum PanelLimits {
     /// A review repeats its form in base 64, and must fit into the body of a request.
     static let formBytesMax = 3_000_000
+    /// A larger form is repeated compressed, if that brings it below `formBytesMax`.
+    static let textFormBytesMax = 4_000_000
     static let formFieldsMax = 50_000
 
     /// A form of a visitor who has not signed in.

@@ -1,7 +1,7 @@
-internal import Advice
 internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Changes
+internal import FlagStore
 internal import Flags
 internal import Markup
 internal import Views
@@ -77,14 +77,17 @@ struct SegmentListAction: PanelAction {
                 "\(HTML.hidden([("key", $0)]))\(HTML.choice(self.say("Action", "Acción"), "mode", modes, chosen: "add"))"
             }
             ?? "\(HTML.field(self.say("New segment", "Nuevo segmento"), "key", "", "required class=\"code\""))\(HTML.choice(self.say("The IDs are", "Los ID son"), "attribute", kinds, chosen: ""))"
-        let (id, size) = (key == nil ? "new-list" : "list", PanelLimits.formBytesMax / 1_000_000)
+        let id = key == nil ? "new-list" : "list"
+        let (size, text) = (
+            PanelLimits.formBytesMax / 1_000_000, PanelLimits.textFormBytesMax / 1_000_000
+        )
         return """
             <dialog id="\(id)" class="broad" aria-labelledby="\(id)-title">
             <form method="post" action="\(self.link(to: Self.self))" enctype="multipart/form-data">
             <h2 id="\(id)-title">\(key.map(self.title) ?? self.say("Segment from a file", "Segmento desde un archivo"))</h2>
             <label class="drop">\(icon: .page)<b>\(self.say("Drop a text, CSV or Excel file, or choose one", "Suelta un archivo de texto, CSV o Excel, o elige uno"))</b>\
-            <small>\(self.say("Up to \(size) MB.", "Hasta \(size) MB."))</small><input type="file" name="file" accept="\(Self.fileTypes)"></label>
-            \(HTML.textArea(self.say("Or one ID on each line", "O un ID en cada línea"), "ids", ""))
+            <small>\(self.say("Up to \(size) MB, or \(text) MB of text.", "Hasta \(size) MB, o \(text) MB de texto."))</small><input type="file" name="file" accept="\(Self.fileTypes)"></label>
+            \(HTML.textArea(self.say("Or IDs, on lines or between commas", "O los ID, por líneas o entre comas"), "ids", ""))
             <div class="row">\(target)\(HTML.field(self.say("Column (optional)", "Columna (opcional)"), "column"))</div>
             <div class="acts">\(self.cancelButton(dialog: id))<button class="button go">\(self.say("Review…", "Revisar…"))</button></div></form></dialog>
             """
@@ -109,7 +112,7 @@ struct SegmentListAction: PanelAction {
             organization: self.environment.organization,
             environment: self.environment.environment,
             key: key,
-            ids: form.lines("ids"),
+            ids: self.entries(of: "ids", in: form),
             file: form.file("file"),
             column: form["column"],
             attribute: form["attribute"],

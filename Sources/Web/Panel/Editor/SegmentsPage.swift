@@ -1,4 +1,5 @@
 internal import Advice
+internal import FlagStore
 internal import Flags
 internal import Gateway
 internal import Markup

@@ -41,19 +41,14 @@ struct RecipientFields: PanelView {
             self.startsGroups = flag.status == .draft && result(usual)?.rollout != flag.rollout
         }
         self.choice = self.choices.first { $0.rawValue == form["who"] } ?? self.choices[0]
-        if self.choice == .everybody { self.request = forAll }
+        if self.choice == .everybody {
+            self.request = forAll
+            self.request.rollout = try self.share(in: "rollout_of_all")
+        }
         if self.choice == .some { try await self.readSome() }
     }
 
-    /// The entries of a list, by lines and commas; the name of a company can have a comma.
-    private func list(_ name: String) -> [String] {
-        self.form.lines(name).flatMap { line in
-            line.hasPrefix("\"")
-                || name == "companies" && line.contains(",")
-                    && self.directory.id(for: line, .company) != line
-                ? [ValueText.string(line)] : line.split { $0 == "," || $0 == "\t" }.map(\.trimmed)
-        }.filter { !$0.isEmpty }
-    }
+    private func list(_ name: String) -> [String] { self.entries(of: name, in: self.form) }
 
     /// A typed condition; the panel shows fields with Spanish names, so an attribute of such a name needs quotes.
     private func condition(_ typed: String) throws -> [Clause] {
@@ -73,6 +68,11 @@ struct RecipientFields: PanelView {
         return clauses
     }
 
+    private func share(in field: String) throws -> RolloutPercentage? {
+        guard !self.form[field].isEmpty else { return nil }
+        return try self.reading(field) { try self.percentage(self.form[field]) }
+    }
+
     private mutating func readSome() async throws {
         var request = self.request
         (request.users, request.companies) = (self.list("users"), self.list("companies"))
@@ -82,11 +82,7 @@ struct RecipientFields: PanelView {
         var clauses = segments.isEmpty ? [] : [Clause(attribute: "", .segment, segments)]
         if !typed.isEmpty { clauses += try self.condition(typed) }
         request.condition = clauses.isEmpty ? "" : clauses.text
-        if !self.form["rollout"].isEmpty {
-            request.rollout = try self.reading("rollout") {
-                try self.percentage(self.form["rollout"])
-            }
-        }
+        request.rollout = try self.share(in: "rollout")
         let groups = [request.companies, request.plans, request.roles, request.regions]
         if request.rollout != nil, !request.users.isEmpty, clauses.isEmpty,
             groups.allSatisfy(\.isEmpty)
@@ -113,18 +109,10 @@ struct RecipientFields: PanelView {
         do {
             _ = try await self.context.plan(self.request)
         } catch let status as Status {
-            guard
-                let others = status.phrase.arguments(if: .alsoForOthers)?[1].text(
-                    in: self.format.language
-                )
-            else { throw status }
-            throw InputError(
-                self.say(
-                    "The flag still has users: \(others). Turn it on as before first, or take it from all others.",
-                    "El flag aún tiene usuarios: \(others). Enciéndelo primero como antes, o quítaselo a los demás."
-                ),
-                field: "only"
-            )
+            guard status.phrase.id == Phrase.alsoForOthers.id else { throw status }
+            let language = self.format.language
+            let text = ClusterText.naming(status.phrase, in: language).text(in: language)
+            throw InputError(text.prefix(1).uppercased() + text.dropFirst() + ".", field: "only")
         }
     }
 
@@ -151,11 +139,12 @@ struct RecipientFields: PanelView {
             "<fieldset class=\"choose\"><legend>\(self.say("For whom?", "¿Para quién?"))</legend><div><span class=\"seg words\">\(radios)</span></div></fieldset>"
         let only: HTML =
             "<label><input type=\"checkbox\" name=\"only\"\(if: self.form.has("only"), " checked")> \(self.say("Take it from all others", "Quitárselo a los demás"))</label>"
-        let share = field(
-            self.say("Percentage", "Porcentaje"),
-            "rollout",
-            "inputmode=\"decimal\" placeholder=\"100\""
-        )
+        let percentage = { (label: String, name: String) in
+            field(label, name, "inputmode=\"decimal\" placeholder=\"100\"")
+        }
+        let share = percentage(self.say("Percentage", "Porcentaje"), "rollout")
+        let ofAll: HTML =
+            "<div class=\"row\" data-if=\"everybody\">\(percentage(self.say("Share of all users, in %", "Parte de todos los usuarios, en %"), "rollout_of_all"))</div>"
         // Other fields would name a second group, and leave this one as it is.
         guard !self.form.has("group") else { return "<div class=\"row\">\(share)</div>" }
         let hint = self.say(
@@ -163,12 +152,23 @@ struct RecipientFields: PanelView {
             "Un grupo cumple todos los campos que llenes. Los usuarios nombrados cuentan por sí solos."
         )
         return """
-            \(if: self.request.isOn, question)<div data-if="some">
+            \(if: self.request.isOn, question)\(if: self.request.isOn, ofAll)<div data-if="some">
             <div class="row">\(list(self.say("Companies", "Empresas"), "companies", .company))\(list(self.say("Users", "Usuarios"), "users", nil))</div>
             <div class="row">\(list(self.say("Plans", "Planes"), "plans", .plan))\(list("Roles", "roles", .role))</div>
             <div class="row">\(list(self.say("Regions", "Regiones"), "regions", .region))\(list(self.say("Segments", "Segmentos"), "segments", .segment))</div>
             <div class="row">\(field(self.say("Condition", "Condición"), "condition", "class=\"code\" spellcheck=\"false\" placeholder=\"app_version < 2.9\""))\(if: self.request.isOn, share)</div>
             <small>\(hint)</small>\(if: self.request.isOn, only)</div>
             """
+    }
+}
+
+extension PanelView {
+    /// The entries of a typed or pasted list, by lines and commas; the name of a company can have a comma.
+    func entries(of name: String, in form: PanelForm) -> [String] {
+        form.lines(name).flatMap { line in
+            line.hasPrefix("\"")
+                || line.contains(",") && self.directory.id(for: line, .company) != line
+                ? [ValueText.string(line)] : line.split { $0 == "," || $0 == "\t" }.map(\.trimmed)
+        }.filter { !$0.isEmpty }
     }
 }

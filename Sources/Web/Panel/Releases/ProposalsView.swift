@@ -109,6 +109,11 @@ struct ProposalsView: PanelView {
             text =
                 self.say("Start a release: ", "Iniciar un lanzamiento: ")
                 + ReleaseWords(context: self.context).plan(plan)
+        } else if case .stopExperiment(_, _, winner: "") = proposal.experimentCommand?.kind {
+            text = self.say(
+                "Stop the experiment without a winner.",
+                "Detener el experimento sin ganadora."
+            )
         } else if case .stopExperiment(_, let key, let winner) = proposal.experimentCommand?.kind {
             let report = self.store.flag(id, key)?.experiment.map(
                 GuardrailsView(context: self.context).reportLink

@@ -8,9 +8,25 @@ internal import Views
 
 /// Rewrites the identifiers in the cluster's messages for people.
 enum ClusterText {
-    /// The phrase with names for actors, and labels for fields.
+    /// For each advice about the switch's options, that about its fields.
+    private static let advice: [(option: Phrase, en: String, es: String)] = [
+        (.runForEverybody, "choose “Everybody”", "elige «Todos»"),
+        (.useEverybody, "choose “Everybody”", "elige «Todos»"),
+        (.addOnly, "choose “Take it from all others”", "marca «Quitárselo a los demás»"),
+        (.runOnFirst, "turn it on as before first", "enciéndelo primero como antes"),
+        (
+            .scheduleOnFirst, "first schedule it as before, for an earlier time",
+            "prográmalo primero como antes, para una hora anterior"
+        ),
+        (.removeException, "remove the exception", "quita la excepción"),
+    ]
+
+    /// The phrase with names for actors, and labels for fields and options.
     static func naming(_ phrase: Phrase, in language: Language) -> Phrase {
         phrase.replacing { part in
+            if let own = Self.advice.first(where: { $0.option.id == part.id }) {
+                return .verbatim(language.either(own.en, own.es))
+            }
             if let list = part.arguments(if: .fieldNames)?[0].literal {
                 let names = list.split(separator: ", ").map(String.init)
                 return .verbatim(
@@ -32,7 +48,6 @@ enum ClusterText {
             return label.dropFirst().contains(where: \.isUppercase) ? label : label.lowercased()
         }
     }
-
 }
 
 extension PanelView {
