@@ -50,7 +50,7 @@ build_for() {
             Units) targets+=" Units" ;;
             ClusterTests) targets+=" ClusterTests bandera" ;;
             *Tests) targets+=" $name" ;;
-            Statistics | *Simulation) targets+=" bandera-sim" ;;
+            Statistics | *Simulation | Mutants) targets+=" bandera-sim" ;;
             *) targets+=" bandera" ;;
         esac
     done
@@ -87,6 +87,7 @@ run_suite() {
         Simulation) simulate "$(sized 500 10)" ;;
         LongSimulation) simulate 2000 ;;
         TeamSimulation) simulate_teams 40 ;;
+        Mutants) counted "$products/bandera-sim" mutants --package-path "$root" ${pattern:+--only "$pattern"} ;;
         Sanitizer) run_sanitized ;;
         Packaged*) tested_program="$package_folder/bandera/bin/bandera" run_suite "${1#Packaged}" ;;
         Package) Tests/EndToEnd/Package/run "$package_folder" ;;
@@ -125,9 +126,14 @@ simulate() {
         --seeds "${BANDERA_SIM_SEEDS:-$1}"
 }
 
+# Each version of the sources gets its own teams, so that CI keeps searching and a failure can be repeated.
 simulate_teams() {
+    local tree first
+    tree="$(git rev-parse HEAD:Sources 2>/dev/null)" || tree=1
+    first="${BANDERA_SIM_FIRST_SEED:-$((16#${tree:0:8}))}"
     echo "TESTS: $(($1 + 1))"
-    "$products/bandera-sim" teams --first-seed "${BANDERA_SIM_FIRST_SEED:-1}" --seeds "$1"
+    echo "The first team has the seed $first"
+    "$products/bandera-sim" teams --first-seed "$first" --seeds "$1"
     "$products/bandera-sim" greedy --first-seed "${BANDERA_SIM_FIRST_SEED:-1}"
 }
 

@@ -31,11 +31,7 @@ struct SimulateTeams: ParsableCommand {
         for offset in 0..<self.seeds {
             if let limit = self.secondsMax, ContinuousClock.now - start > .seconds(limit) { break }
             let seed = self.firstSeed &+ offset
-            let run = try TeamRun(
-                seed: seed,
-
-                trace: self.trace ? { print($0) } : nil
-            )
+            let run = try TeamRun(seed: seed, trace: self.trace ? { print($0) } : nil)
             actions += run.script.count
             servedChanges += run.servedChanges
             refused += run.tallies.values.reduce(0) { $0 + $1.sent - $1.succeeded }

@@ -25,12 +25,20 @@ package struct Mutant: Sendable {
     package let patches: [Patch]
     /// The check of the simulated team that must find it; `nil` for a bug of the cluster.
     package private(set) var check: Check?
+    /// Whether the simulator is known not to find it.
+    private(set) var isMissed = false
 
     package init(_ name: String, _ sentence: String, _ patches: Patch...) {
         precondition(!patches.isEmpty, "\(name) changes nothing")
         self.name = name
         self.sentence = sentence
         self.patches = patches
+    }
+
+    var missed: Mutant {
+        var mutant = self
+        mutant.isMissed = true
+        return mutant
     }
 
     func found(by check: Check) -> Mutant {

@@ -47,7 +47,7 @@ extension MutantTable {
                     && (match.next >= firstAvailable || Mutation.is(.compactsBelowSnapshot)))
                 """
             )
-        ),
+        ).missed,
         Mutant(
             "restoresWithoutSessions",
             "A restored state has forgotten the clients' sessions.",

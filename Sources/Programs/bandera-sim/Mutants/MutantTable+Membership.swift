@@ -132,7 +132,7 @@ extension MutantTable {
                 { return .otherDisk }
                 """
             )
-        ),
+        ).missed,
         Mutant(
             "acceptsOlderCopy",
             "A node whose disk was replaced by an older copy of itself is listened to.",

@@ -76,7 +76,7 @@ extension MutantTable {
                             }
                 """
             )
-        ),
+        ).missed,
         Mutant(
             "leaseFromReceipt",
             "A lease is dated by when the answer came, not by when the heartbeat was sent.",
@@ -89,7 +89,7 @@ extension MutantTable {
                     ? self.now : self.roundsSent[self.slot(of: response.round)]
                 """
             )
-        ),
+        ).missed,
         Mutant(
             "leaseIgnoresDrift",
             "A lease lasts as if all clocks ran at the same speed.",
@@ -102,7 +102,7 @@ extension MutantTable {
                         ? 1_000 : 1_000 - self.configuration.clockDriftPermille) / 1_000
                 """
             )
-        ),
+        ).missed,
         Mutant(
             "votesDuringLease",
             "Whoever answered a heartbeat votes for another while the lease runs.",
@@ -115,6 +115,6 @@ extension MutantTable {
                 }
                 """
             )
-        ),
+        ).missed,
     ]
 }

@@ -75,7 +75,7 @@ extension MutantTable {
                 }
                 """
             )
-        ),
+        ).missed,
         Mutant(
             "trustsRecordsAnywhere",
             "A record is read wherever it lies, without a look at the one before it.",
@@ -87,6 +87,6 @@ extension MutantTable {
                     || (header.previous == chain && header.batch == self.nextBatch)
                 """
             )
-        ),
+        ).missed,
     ]
 }

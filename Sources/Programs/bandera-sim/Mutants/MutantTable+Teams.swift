@@ -31,6 +31,33 @@ extension MutantTable {
             )
         ).found(by: .approval),
         Mutant(
+            "experimentsStopFreely",
+            "An experiment is stopped without an approval.",
+            .init(
+                "FlagStore/FormatRules.swift",
+                "var guardsExperimentStops: Bool {",
+                "var guardsExperimentStops: Bool { !Mutation.is(.experimentsStopFreely) &&"
+            )
+        ).found(by: .approval),
+        Mutant(
+            "silentArchive",
+            "Archiving a draft says that no value changes.",
+            .init(
+                "Advice/ServedChange.swift",
+                "$0.isArchived == after?.isArchived }",
+                "(Mutation.is(.silentArchive) && old ?? new == false || $0.isArchived == after?.isArchived) }"
+            )
+        ).found(by: .effects),
+        Mutant(
+            "listsReplace",
+            "A waiting edit of a list replaces those of others.",
+            .init(
+                "FlagStore/WaitingMerge.swift",
+                "guard let place = parts.first?.place else { return nil }",
+                "if Mutation.is(.listsReplace) { return parts }; guard let place = parts.first?.place else { return nil }"
+            )
+        ).found(by: .list),
+        Mutant(
             "developersRelease",
             "A developer changes an active flag.",
             .init(

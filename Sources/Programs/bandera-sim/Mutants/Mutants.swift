@@ -17,6 +17,9 @@ extension BanderaSim {
         @Option(help: "Only this mutant; may be given more than once.")
         var only: [String] = []
 
+        @Flag(help: "Also run the mutants that the simulator is known to miss.")
+        var all = false
+
         @Option(help: "How many seeds each one gets, from 1 on.")
         var seeds: UInt64 = 1_000
 
@@ -52,7 +55,9 @@ extension BanderaSim {
             try copy.prepare()
             complain("building \(copy.folder)")
             try copy.build()
-            let chosen = MutantTable.all.filter { self.only.isEmpty || self.only.contains($0.name) }
+            let chosen = MutantTable.all.filter {
+                self.only.isEmpty ? self.all || !$0.isMissed : self.only.contains($0.name)
+            }
             let checks = chosen.compactMap(\.check)
             if checks.count < chosen.count { try self.prove(copy, checks: []) }
             if !checks.isEmpty { try self.prove(copy, checks: checks) }

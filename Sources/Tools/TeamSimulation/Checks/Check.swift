@@ -10,6 +10,8 @@ package enum Check: String, CaseIterable, Sendable {
     case laterGains = "later-gains"
     case liveRules = "live-rules"
     case restore
+    case suggestion
+    case basis
     case role
     case approval
     case lapsedApproval = "lapsed-approval"
@@ -17,6 +19,7 @@ package enum Check: String, CaseIterable, Sendable {
     case unexplained
     case rollback
     case staysOff = "stays-off"
+    case freshRead = "fresh-read"
     case earlyLaunch = "early-launch"
     case widening
     case switchLaws = "switch-laws"
@@ -26,6 +29,7 @@ package enum Check: String, CaseIterable, Sendable {
     case repetition
     case source
     case undo
+    case list
     case schedule
     case inbox
     case blocked
@@ -42,11 +46,12 @@ package enum Check: String, CaseIterable, Sendable {
         switch self {
         case .serverError, .sideEffect, .dryRun, .effects, .review, .share, .laterSteps,
             .laterGains, .liveRules,
-            .restore:
+            .restore, .suggestion, .basis:
             1
         case .role, .approval, .lapsedApproval, .lock, .unexplained: 2
-        case .rollback, .staysOff, .earlyLaunch: 3
-        case .widening, .switchLaws, .idleSteps, .promotion, .imported, .repetition, .source, .undo:
+        case .rollback, .staysOff, .freshRead, .earlyLaunch: 3
+        case .widening, .switchLaws, .idleSteps, .promotion, .imported, .repetition, .source, .undo,
+            .list:
             4
         case .schedule, .inbox, .blocked: 5
         case .leaver, .erasure, .audit: 6

@@ -17,6 +17,14 @@ extension Turn {
                 "the dry run got \(preview.status), and the call \(answer.status): \(preview.body["detail"].text)\(answer.body["detail"].text)"
             )
         }
+        // A colleague with other rights could not follow it, and another step can have changed its subject.
+        if let advice = call.suggestion, self.journal.lastAdvice.contains(advice) {
+            self.expect(
+                answer.isSuccess || answer.status == 403 || answer.mentionsApproval,
+                .suggestion,
+                "'\(advice)' was suggested, and got \(answer.status): \(answer.body["detail"].text)"
+            )
+        }
         guard self.done != nil else {
             return self.expect(
                 self.edited.isEmpty && self.changed.isEmpty,
@@ -31,6 +39,7 @@ extension Turn {
             if let review = self.review { self.checkEffects(on: id, in: review, .review) }
         }
         for id in self.edited {
+            self.checkArchive(of: id, in: self.review ?? answer)
             self.checkLaterSteps(of: id, in: self.review ?? answer)
             self.checkLiveRules(of: id, in: self.review ?? answer)
         }
@@ -63,6 +72,20 @@ extension Turn {
             false,
             check,
             "\(id) went from \(old.json) to \(new.json) for \(user.targetingKey); the effects were \(answer.body["effects"].json)"
+        )
+    }
+
+    /// An archived flag leaves callers to their own default, which can be any value.
+    private func checkArchive(of id: FlagID, in answer: Answer) {
+        guard let old = self.before.flag(id), let new = self.after.flag(id),
+            old.isArchived != new.isArchived
+        else { return }
+        self.expect(
+            answer.effects(on: id).contains {
+                ["gain", "loss", "change"].contains($0["kind"].text)
+            },
+            .effects,
+            "\(id) entered or left the archive; the effects were \(answer.body["effects"].json)"
         )
     }
 

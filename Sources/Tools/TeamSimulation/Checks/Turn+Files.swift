@@ -107,6 +107,14 @@ extension Turn {
             ![had, has, entry.plans].contains([])
             && has.symmetricDifference(entry.plans).isDisjoint(with: certain)
             && has.symmetricDifference(had).isSubset(of: edits.joined())
+        let merged = had.subtracting(base.entry.plans.subtracting(entry.plans))
+            .union(entry.plans.subtracting(base.entry.plans))
+        self.expect(
+            has == merged || !base.earlierPlans.isEmpty || base.isPending
+                || [had, entry.plans, base.entry.plans, merged].contains([]),
+            .source,
+            "git and a colleague changed different plans of \(id), and it has \(has.sorted())"
+        )
         self.expect(
             has == entry.plans || isMerged,
             .source,

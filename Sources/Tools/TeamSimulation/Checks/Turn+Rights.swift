@@ -47,7 +47,6 @@ extension Turn {
         let isFree =
             switch call.operation {
             case .emergencyRollback: true
-            case .stopExperiment: call.body["winner"] == .null
             case .controlRelease: call.name != "skip"
             case .removeEnvironment: call.token == Roster.operatorID
             default: false
@@ -79,10 +78,8 @@ extension Turn {
             .approval,
             "nobody but its author approved step \(request.step)"
         )
-        let isFree =
-            request.call.operation == .stopExperiment && request.call.body["winner"] == .null
         self.expect(
-            isFree || given >= needed,
+            given >= needed,
             .lapsedApproval,
             "step \(request.step) changed \(id) with \(given) of \(needed) approvals"
         )

@@ -60,6 +60,7 @@ extension Turn {
                 "the release of \(id) went on while its prerequisite was off"
             )
         }
+        self.checkLists()
         guard let call = self.done else { return }
         if call.operation == .switchFlag, let id = call.flag {
             self.checkLaws(ofSwitch: id, call.body)
@@ -114,8 +115,7 @@ extension Turn {
             )
         }
         if call.operation == .undo, call.id?.description == last.answer["id"].text,
-            last.answer["state"] != "unchanged",
-            self.answer?.body["warnings"] == .null
+            last.answer["state"] != "unchanged"
         {
             let missed = FlagID.all.filter { self.after[$0] != last.before[$0] }
             self.expect(

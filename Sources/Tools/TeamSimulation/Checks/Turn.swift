@@ -6,6 +6,7 @@ internal import Flags
 struct Turn {
     private final class Findings {
         var all: [Violation] = []
+        var ran: [(id: Revision, request: Journal.Request)]?
     }
 
     let step: Int
@@ -66,12 +67,16 @@ struct Turn {
 
     /// The proposed and scheduled changes that were made in this step, with their approvals.
     var ran: [(id: Revision, request: Journal.Request)] {
-        self.journal.waiting.filter { self.after.hasRun($0.key) && !self.before.hasRun($0.key) }
+        if let known = self.findings.ran { return known }
+        let ran = self.journal.waiting
+            .filter { self.after.hasRun($0.key) && !self.before.hasRun($0.key) }
             .sorted { $0.key < $1.key }.map { id, request in
                 var request = request
                 if let call = self.call, call.isApproval { request.approvers.append(call.token) }
                 return (id, request)
             }
+        self.findings.ran = ran
+        return ran
     }
 
     /// The releases that went on to another step, as they were before.

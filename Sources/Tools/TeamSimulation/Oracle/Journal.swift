@@ -10,6 +10,8 @@ struct Journal {
         var call: Call
         /// The tokens of those who approved it.
         var approvers: [String] = []
+        /// The IDs that it adds to a list or removes, as its plan has shown them.
+        var listed: [String] = []
     }
 
     /// The answers, by the number of their step.
@@ -32,6 +34,8 @@ struct Journal {
     private(set) var exports: [Int] = []
     /// The last call that succeeded, if nothing has happened since.
     private(set) var last: (call: Call, answer: Value, before: Observation)?
+    /// The commands that the last step's answer has suggested.
+    private(set) var lastAdvice: [String] = []
     /// The names that were erased, and that nobody has used since.
     private(set) var erased: Set<String> = []
 
@@ -75,6 +79,7 @@ struct Journal {
     mutating func note(_ turn: Turn) {
         self.noteReleases(turn)
         self.files.note(turn)
+        self.lastAdvice = turn.answer?.suggestions ?? []
         for id in turn.edited {
             if let flag = turn.after.flag(id) { self.versions[flag.revision] = flag }
             if turn.redefined.contains(id) {
@@ -105,7 +110,13 @@ struct Journal {
         }
         for flag in turn.edited { self.changes[flag, default: []].append(turn.step) }
         if !call.isImmediate, body["state"] != "unchanged", let id, self.waiting[id] == nil {
-            self.waiting[id] = Request(step: turn.step, call: call)
+            let lists = ["before", "after"].map { side in
+                Set(body["changes"].items.flatMap { $0[side]["included"].items }.map(\.text))
+            }
+            let listed = call.body["ids"].items.map(\.text).filter(
+                lists[0].symmetricDifference(lists[1]).contains
+            )
+            self.waiting[id] = Request(step: turn.step, call: call, listed: listed)
         }
         // Files schedule the rest of each schedule that they overrule, in the name of their sender.
         for set in turn.after.store.changeSets(of: "acme")

@@ -20,13 +20,13 @@ package enum Operation: String, CaseIterable, Sendable {
         case .applyFile, .controlRelease, .switchFlag: 40
         case .createFlag, .startRelease, .retryRelease, .setOverride: 20
         case .restoreFlag, .promoteFlags, .undo, .makeChanges, .putSegment, .createToken,
-            .putMember, .stopExperiment, .changeGuardrails:
+            .putMember, .stopExperiment, .changeGuardrails, .addToSegment, .removeFromSegment:
             12
         case .emergencyRollback, .archiveFlag, .deleteFlag, .removeOverride, .exportFile,
             .removeMember, .erasePerson, .updateEnvironment:
             6
         case .startExperiment, .cancelChangeSet, .resubmit, .revokeToken, .putFlag,
-            .cloneFlag, .undoLast, .addToSegment, .removeFromSegment:
+            .cloneFlag, .undoLast:
             4
         default: 1
         }

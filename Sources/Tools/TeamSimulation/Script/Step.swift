@@ -5,7 +5,8 @@ package struct Step: CustomStringConvertible {
     enum Action {
         case call(Call)
         case wait(hours: Int)
-        case restart(node: UInt64)
+        /// The next call goes to that node at once.
+        case restart(node: UInt64, isKilled: Bool)
         case changeLeader
     }
 
@@ -17,7 +18,8 @@ package struct Step: CustomStringConvertible {
         switch self.action {
         case .call(let call): "\(self.number). \(call)"
         case .wait(let hours): "\(self.number). wait \(hours) h"
-        case .restart(let node): "\(self.number). restart node \(node)"
+        case .restart(let node, let isKilled):
+            "\(self.number). \(isKilled ? "kill" : "stop") and start node \(node)"
         case .changeLeader: "\(self.number). change the leader"
         }
     }
@@ -26,6 +28,7 @@ package struct Step: CustomStringConvertible {
 /// A request to the HTTP API.
 ///
 /// In its path and body, `$7` stands for the answer to step 7, `$7.id` for a member of that, and `$+3` for the time in 3 hours.
+/// `$*` stands for nearly as many IDs as a segment stores without parts.
 struct Call: CustomStringConvertible {
     let operation: Operation
     let method: String
@@ -36,6 +39,12 @@ struct Call: CustomStringConvertible {
     var token = Roster.operatorID
     /// The flag that the caller acts on knowingly.
     var flag: FlagID?
+    /// The command that it stands for, if an answer has suggested that.
+    var suggestion: String?
+
+    private static let ballast = Value.array(
+        (0..<FlagsLimits.segmentEntriesMax - 3).map { .string("x\($0)") }
+    )
 
     init(
         _ operation: Operation,
@@ -85,6 +94,7 @@ struct Call: CustomStringConvertible {
         var isComplete = true
         func resolve(_ value: Value) -> Value {
             switch value {
+            case "$*": return Self.ballast
             case .string(let text) where text.hasPrefix("$"):
                 let parts = text.dropFirst().split(separator: ".")
                 let number = Int(parts[0]) ?? 0
@@ -113,8 +123,22 @@ struct Call: CustomStringConvertible {
 struct Answer {
     let status: Int
     let body: Value
+    /// Whether the node says that it may be behind.
+    var isStale = false
 
     var isSuccess: Bool { self.status == 200 }
+
+    /// Whether it was refused because it must be proposed.
+    var mentionsApproval: Bool { self.body["detail"].text.contains("approv") }
+
+    /// The commands in its warnings or its refusal, without `bandera`.
+    var suggestions: [String] {
+        (self.body["warnings"].items + [self.body["detail"]]).flatMap { message in
+            message.text.split(separator: "bandera ").dropFirst().map {
+                String($0.prefix { !"');\n".contains($0) })
+            }
+        }
+    }
 
     /// The effects on a flag.
     func effects(on flag: FlagID) -> [Value] {

@@ -128,7 +128,7 @@ extension Team {
 
     func percentage() -> Value { self.pick([0, 20, 50, 80, 100]) }
 
-    func plans() -> Value { self.pick([[], ["PRO"], ["FREE", "PRO"]]) }
+    func plans() -> Value { self.pick([[], ["PRO"], ["FREE", "PRO"], ["PRO", "TEAM"]]) }
 
     func variations(off value: Value) -> Value {
         let off: Value = ["name": "off", "value": value]

@@ -20,10 +20,15 @@ final class Team {
     var queue: [Call] = []
     private var random: SplitMix64
     private var operations: [Operation] = []
+    /// The author of the last call.
+    private var lastToken = Roster.operatorID
+    /// Whether its list is so long that a few IDs decide whether it is stored in parts.
+    private let hasLongList: Bool
 
     init(seed: UInt64, in world: World) {
         self.world = world
         self.random = SplitMix64(seed: seed)
+        self.hasLongList = seed % 32 == 4
         // Each team favours some operations, so that rare sequences become likely.
         self.operations = Operation.allCases.flatMap {
             Array(repeating: $0, count: $0.weight * self.pick([0, 1, 1, 1, 1, 3]))
@@ -33,15 +38,27 @@ final class Team {
 
     func next(step: Int) -> Step.Action {
         self.step = step
+        let action = self.action()
+        if case .call(let call) = action { self.lastToken = call.token }
+        return action
+    }
+
+    private func action() -> Step.Action {
         guard self.queue.isEmpty else { return .call(self.queue.removeFirst()) }
+        if self.chance(60), let call = self.suggestedCall(by: self.lastToken) { return .call(call) }
         if self.chance(7) { return .wait(hours: self.pick([1, 1, 2, 24, 168])) }
         if self.chance(1) {
             let nodes = self.world.cluster.nodeIDs
             return nodes.count > 1 && self.chance(50)
-                ? .changeLeader : .restart(node: self.pick(nodes))
+                ? .changeLeader : .restart(node: self.pick(nodes), isKilled: self.chance(50))
         }
         while true {
-            guard var call = self.call(self.pick(self.operations)) else { continue }
+            var operation = self.pick(self.operations)
+            // A whole segment would replace the long list.
+            if self.hasLongList, operation == .putSegment || self.chance(10) {
+                operation = self.pick([.addToSegment, .removeFromSegment])
+            }
+            guard var call = self.call(operation) else { continue }
             call.token = self.caller(of: call)
             // Access that ends right after its use shows what the caller has left behind.
             if self.chance(call.isApproval || call.name == "approve" ? 8 : 1) {
@@ -108,6 +125,10 @@ final class Team {
                 "/environments/acme/\($0)/segments/beta",
                 ["included": self.users()]
             )
+        }
+        if self.hasLongList {
+            let path = "\(FlagID.all[0].environmentPath)/segments/beta/add"
+            calls.append(Call(.addToSegment, "POST", path, ["ids": "$*"]))
         }
         calls += FlagID.all.filter { $0.key != "moved" && self.chance(70) }.map(self.creation)
         return calls + [
