@@ -142,6 +142,19 @@ extension FlagStore {
         return Outlook(self, after: earlier.filter { $0.set.runsBefore(set) }, for: parts)
     }
 
+    /// An earlier schedule that has yet to prepare an object for a set.
+    func predecessor(of set: ChangeSet) -> Revision? {
+        guard let claims = self.changeSets.claims[set.organization],
+            let own = claims[set.id]?.joined
+        else { return nil }
+        let earlier = self.changeSets.deadlines.prefix(.max) { $0.id != set.id }
+        return earlier.first { deadline in
+            self.changeSets[set.organization, deadline.id]?.set.state == .scheduled
+                && claims[deadline.id].flatMap { own.reliance(on: $0.joined, under: self.rules) }
+                    != nil
+        }?.id
+    }
+
     /// The later schedules that were planned on the results of a set, and whether they must not run without it.
     ///
     /// Reviewers approved what they saw: an activation after a reduction to 1 % must not reach everybody.

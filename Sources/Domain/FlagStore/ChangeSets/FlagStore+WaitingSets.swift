@@ -67,6 +67,14 @@ extension FlagStore {
         else { throw Refusal(code: .stale, message: "change set \(id) is not due") }
         let set = stored.set
         guard set.state != .staging else { return self.discard(set) }
+        // A merge can give the earlier one more parts than the leader has reserved revisions for.
+        if self.rules.mergesWaitingChanges, let earlier = self.predecessor(of: set) {
+            throw Refusal(
+                code: .stale,
+                message: "change set \(id) runs after change set \(earlier)",
+                retryAfterMilliseconds: 50
+            )
+        }
         var problem = set.conflict?.phrase ?? .notApprovedInTime
         if set.state == .scheduled, set.conflict == nil {
             do {

@@ -19,7 +19,12 @@ extension FlagStore {
             throw Refusal(code: .invalid, message: .lastGuardrailStays(before.id, key))
         }
         guard guardrails != before.plan.guardrails || requireProof == stored.experiment.waivesProof
-        else { return [] }
+        else {
+            if self.rules.checksUnchangedGuardrails {
+                _ = try self.change(key, in: environment, stamp, reason: stamp.reason) { _ in nil }
+            }
+            return []
+        }
         var after = before
         after.replaceGuardrails(
             with: guardrails,

@@ -107,6 +107,8 @@ struct FormatRules {
     var mergesWaitingChanges: Bool { self.level >= FormatLevel.fifth }
     /// The stop of an experiment needs approvals also without a winner.
     var guardsExperimentStops: Bool { self.level >= FormatLevel.fifth }
+    /// A stale revision is refused also with the guardrails that a release has already.
+    var checksUnchangedGuardrails: Bool { self.level >= FormatLevel.fifth }
 }
 
 extension FlagStore {

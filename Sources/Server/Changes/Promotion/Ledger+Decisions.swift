@@ -11,14 +11,18 @@ extension Ledger {
     /// The last change of a flag's plans, roles, companies or regions; `nil` if its recent history has none.
     ///
     /// - Parameter countsShares: whether a share that the switch has given them counts too.
+    /// - Returns: its row, and whether it left the earlier groups their shares.
     func lastAudienceChange(
         of flag: Flag,
         in place: EnvironmentID,
         countingShares countsShares: Bool = false
-    ) throws(Status) -> ObjectRow? {
+    ) throws(Status) -> (row: ObjectRow, isAddition: Bool)? {
         let names = [Flag.Field.plans, .roles, .companies, .regions].map(\.rawValue)
         var found: ObjectRow?
+        var (earlier, later) = (flag.document.fields, flag.document.fields)
         try self.visitRows(of: flag, in: place) { row in
+            later = earlier
+            earlier.merge(row.before.fields) { $1 }
             let fields =
                 names
                 + (countsShares && row.source == ChangeSet.switchSource
@@ -26,7 +30,13 @@ extension Ledger {
             if fields.contains(where: { row.before[$0] != row.after[$0] }) { found = row }
             return found == nil
         }
-        return found
+        return found.map { row in
+            (
+                row,
+                FlagShares(members: later).flatMap { FlagShares(members: earlier)?.isKept(by: $0) }
+                    ?? true
+            )
+        }
     }
 
     /// The IDs and groups that the switch or a release has ended or put under a wider share, and not named since.
@@ -36,9 +46,6 @@ extension Ledger {
         var ended: [UserGroup] = []
         // The version after the next row, if it is known.
         var last: FlagShares? = FlagShares(flag)
-        let shares = { (members: [String: Value]) in
-            (try? Flag(members: members)).map(FlagShares.init)
-        }
         try self.visitRows(of: flag, in: place) { row in
             let later = members
             members.merge(row.before.fields) { $1 }
@@ -51,7 +58,9 @@ extension Ledger {
                 last = nil
                 return true
             }
-            guard let after = last ?? shares(later), let before = shares(members) else {
+            guard let after = last ?? FlagShares(members: later),
+                let before = FlagShares(members: members)
+            else {
                 return false
             }
             ended += after.ended(since: before).filter { !named.contains($0.condition.key) }
@@ -76,6 +85,13 @@ extension Ledger {
                 limit: ChangeLimits.objectHistoryRowsMax
             ) { visit($1) }
         }
+    }
+}
+
+extension FlagShares {
+    fileprivate init?(members: [String: Value]) {
+        guard let flag = try? Flag(members: members) else { return nil }
+        self.init(flag)
     }
 }
 

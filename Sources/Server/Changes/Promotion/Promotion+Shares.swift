@@ -105,17 +105,20 @@ extension Promotion {
 
     /// Whether the switch or a release has chosen the target's audience since that of the source last changed.
     ///
-    /// A group that the switch has turned on in the source limits no other environment, whenever that was.
+    /// A group that the switch has added in the source limits no other environment, whenever that was.
     private func hasOwnAudience(_ present: Flag, _ original: Flag) throws(Status) -> Bool {
         guard self.keepsShares, present.audience != original.audience, present.rollout > .none,
             let ledger = self.context.ledger
         else { return false }
         let given = try ledger.lastAudienceChange(of: original, in: self.source)
-        if given?.isChosen == true, !present.audience.clauses.implies(original.audience.clauses) {
+        if let given, given.row.isChosen, given.isAddition,
+            !present.audience.clauses.implies(original.audience.clauses)
+        {
             return true
         }
         let own = try ledger.lastAudienceChange(of: present, in: self.target, countingShares: true)
-        return own.map { $0.isChosen && $0.revision > given?.revision ?? .zero } ?? false
+        return own.map { $0.row.isChosen && $0.row.revision > given?.row.revision ?? .zero }
+            ?? false
     }
 
     /// If the target keeps its rollout, it also keeps the percentages that an import or an edit has put elsewhere.

@@ -272,7 +272,8 @@ extension SwitchFlagRequest: ChangeSetRequest {
                 ) ?? []
             )
         }
-        guard groups[0] == groups[1] else {
+        // The store refuses other users for a completed flag, and names the way out.
+        guard groups[0] == groups[1] || flag.status == .completed else {
             let restored = try? self.start(from: flag, isBare: true, in: place, wording, context)
             throw Self.refusal(
                 (self.terms.at.isEmpty ? Phrase.alsoForOthers : .alsoForOthersThen)(
