@@ -24,6 +24,8 @@ package struct Workbook {
         package let csv: [UInt8]
         /// The number of filled rows that a filter, an outline or a person has hidden.
         package let hiddenRows: Int
+        /// The hidden columns, which `csv` has too; they count from 0.
+        package let hiddenColumns: [Range<Int>]
     }
 
     private let archive: ZipArchive
@@ -44,7 +46,12 @@ package struct Workbook {
             let reader = WorksheetReader(self.contents, bytesMax: bytesMax)
             try self.archive.parse(tab.entry, reader.take)
             guard !reader.csv.isEmpty || reader.hiddenRows > 0 else { continue }
-            return Worksheet(name: tab.name, csv: reader.csv, hiddenRows: reader.hiddenRows)
+            return Worksheet(
+                name: tab.name,
+                csv: reader.csv,
+                hiddenRows: reader.hiddenRows,
+                hiddenColumns: reader.hiddenColumns
+            )
         }
         return nil
     }

@@ -3,6 +3,8 @@ final class WorksheetReader {
     private(set) var csv: [UInt8] = []
     /// The number of hidden rows that are not empty.
     private(set) var hiddenRows = 0
+    /// They count from 0.
+    private(set) var hiddenColumns: [Range<Int>] = []
     private var isHidden = false
     private var lastHiddenRow = 0
     private let contents: WorkbookContents
@@ -23,6 +25,11 @@ final class WorksheetReader {
             (self.row, self.column) = (Int(attributes["r"] ?? "") ?? self.row + 1, 0)
             self.isHidden = ["1", "true"].contains(attributes["hidden"])
             guard self.row <= Workbook.rowsMax else { throw .damaged }
+        case .start("col", let attributes) where ["1", "true"].contains(attributes["hidden"]):
+            guard let first = Int(attributes["min"] ?? ""), let last = Int(attributes["max"] ?? ""),
+                first > 0, first <= last, self.hiddenColumns.count < Workbook.columnsMax
+            else { throw .damaged }
+            self.hiddenColumns.append(first - 1..<last)
         case .start("c", let attributes):
             let letters = attributes["r"]?.utf8.prefix(4).prefix { (65...90).contains($0) }
             self.column = letters?.reduce(0) { $0 * 26 + Int($1) - 64 } ?? self.column + 1

@@ -52,7 +52,13 @@ extension FlagStore {
         if self.rules.mergesWaitingChanges, !changed.isDisjoint(with: FlagMerge.fields) {
             guard budget.spend(on: row.after) else { return }
             let merge = FlagMerge(mine: flag, theirs: row.after, base: before.definition)
-            guard merge.conflicts.isEmpty, merge.repetitions.isEmpty else { return }
+            // Its share was not proposed for the users whom the rollout has gained.
+            let isWidened =
+                flag.rollout > before.rollout
+                && !FlagGroups(row.after).groups[0].condition.implies(
+                    FlagGroups(before).groups[0].condition
+                )
+            guard merge.conflicts.isEmpty, merge.repetitions.isEmpty, !isWidened else { return }
             flag = merge.merged
         } else {
             guard changed.isDisjoint(with: flag.changes(since: before.definition)) else { return }

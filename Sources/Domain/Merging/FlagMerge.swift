@@ -28,6 +28,16 @@ package struct FlagMerge {
     /// - Parameter addsGroups: whether my edit is one of the switch, for which an audience is a group that limits no other.
     package init(mine: FlagDefinition, theirs: Flag, base: FlagDefinition, addsGroups: Bool = false)
     {
+        let own = theirs.with(mine)
+        self.init(
+            mine: own.withoutCopies(ofTargetsEndedIn: theirs, since: base).definition,
+            theirs: theirs.withoutCopies(ofTargetsEndedIn: own, since: base),
+            since: base,
+            addsGroups: addsGroups
+        )
+    }
+
+    private init(mine: FlagDefinition, theirs: Flag, since base: FlagDefinition, addsGroups: Bool) {
         (self.mine, self.theirs, self.base) = (theirs.with(mine), theirs, theirs.with(base))
         self.merged = theirs.definition
         let (own, other) = (mine.changes(since: base), self.merged.changes(since: base))
@@ -172,6 +182,30 @@ extension Flag {
             base: RankedElements(base)
         )
         .passesStop(knowingTheirs: isKnown)
+    }
+
+    /// The flag without the overrides that only keep a target ahead of its new, wider one, if another edit has ended that target.
+    fileprivate func withoutCopies(ofTargetsEndedIn other: Flag, since base: FlagDefinition) -> Flag
+    {
+        guard other.targeting.targets != base.targeting.targets,
+            self.targeting.overrides != base.targeting.overrides
+        else { return self }
+        let added = Set(self.targeting.overrides).subtracting(base.targeting.overrides)
+        guard let widest = added.map(\.level).min() else { return self }
+        let listed = [base.targeting, self.targeting, other.targeting].map { targeting in
+            Set(
+                targeting.targets.flatMap { list in
+                    list.values.map { [list.field, $0, list.variation] }
+                }
+            )
+        }
+        let ended = listed[0].intersection(listed[1]).subtracting(listed[2])
+        var flag = self
+        flag.targeting.overrides.removeAll {
+            $0.level > widest && !$0.isLocked && added.contains($0)
+                && ended.contains([$0.level.attribute, $0.subject, $0.variation])
+        }
+        return flag
     }
 
     /// Whether a release or an experiment decides its rollout.

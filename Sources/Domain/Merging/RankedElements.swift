@@ -85,7 +85,7 @@ extension RankedRow {
 
     /// Whether whoever knows a stop can name its users to get the flag anyway: single users, and companies before their plan.
     func goesBefore(_ stop: RankedRow) -> Bool {
-        guard self.field != stop.field else { return false }
+        guard self.field != stop.field, stop.field != Flag.targetingKeyName else { return false }
         guard self.level == .company else { return self.level == .user }
         return stop.field == "plan" || self.form == .override && stop.listed["company"] == nil
     }

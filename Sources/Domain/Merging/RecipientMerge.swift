@@ -98,12 +98,20 @@ struct RecipientMerge {
                 $0.flag.targeting.weights.isEmpty && $0.dormant.isEmpty
             })
         else { return nil }
+        let raised = self.raisedGroups
+        // While the rollout is 0 % in all versions, an edit of its group says who will get it.
+        let isWaiting = [mine, theirs, base].allSatisfy { $0.main.share == .none }
+        let lists = [mine, theirs, base].map {
+            $0.serving + (isWaiting && !$0.main.condition.isEmpty ? [$0.main] : [])
+        }
         let all = ListMerge(
-            mine: mine.serving,
-            theirs: theirs.serving,
-            base: base.serving,
+            mine: lists[0] + raised.map(\.old),
+            theirs: lists[1],
+            base: lists[2],
             id: \.condition.key
-        ).merged
+        ).merged.filter { group in
+            !raised.contains { $0.new == group } || !mine.serving.contains { $0.covers(group) }
+        }
         let mains = [theirs, mine].map(\.main.condition.key)
         var groups = theirs
         // As with the switch, the rollout is for everybody, or else for the smallest share.
@@ -117,6 +125,22 @@ struct RecipientMerge {
         return groups
     }
 
+    /// The groups that they have raised, and that my edit has only put under a wider one.
+    private var raisedGroups: [(old: UserGroup, new: UserGroup)] {
+        guard !self.hasPlainAudience, self.mine.flag.audience == self.base.flag.audience else {
+            return []
+        }
+        let (mine, theirs) = (self.mine.serving, self.theirs.serving)
+        let own = Set(mine.map(\.condition.key))
+        return self.base.serving.compactMap { old in
+            guard !own.contains(old.condition.key), mine.contains(where: { $0.covers(old) }) else {
+                return nil
+            }
+            return theirs.first { $0.share > old.share && $0.condition.isSame(as: old.condition) }
+                .map { (old, $0) }
+        }
+    }
+
     /// Edits meet where they name the same users, whether as a list, a rule or a group.
     var overlap: EditOverlap {
         let countsGroups = !self.hasPlainAudience && self.mine.changesGroups(of: self.theirs)
@@ -126,9 +150,10 @@ struct RecipientMerge {
         )
         // Both may have replaced a group, each by another one.
         let groups = Set(self.base.serving.map(\.condition.key))
+        let raised = Set(self.raisedGroups.map(\.old.condition.key))
         return mine.compactMap { users, own in
             theirs[users].map { other in
-                if own.isEmpty, other.isEmpty { return .none }
+                if own.isEmpty && other.isEmpty || raised.contains(users) { return .none }
                 return groups.contains(users) ? .conflict : EditOverlap(own, other)
             }
         }.max() ?? .none

@@ -72,6 +72,11 @@ package struct IDList: Equatable, Sendable {
             }
             if let header = Self.header(in: rows, names, isNamed: !column.isEmpty) {
                 try self.readColumn(header.column, of: rows[header.row...])
+                if column.isEmpty,
+                    source.hiddenColumns.contains(where: { $0.contains(header.column) })
+                {
+                    throw SheetProblem(.columnHidden(self.heading))
+                }
             } else if !column.isEmpty {
                 throw SheetProblem(.noColumn(column))
             } else {
@@ -217,7 +222,17 @@ package struct IDList: Equatable, Sendable {
         of rows: ArraySlice<SheetRow>
     ) throws(SheetProblem) {
         self.heading = rows.first?.cells[column] ?? ""
-        for row in rows.dropFirst() { try self.add(row.cells.dropFirst(column).prefix(1), of: row) }
+        let header = rows.first?.cells ?? []
+        // Exports that were joined repeat their header.
+        for row in rows.dropFirst() where row.cells != header {
+            // An unquoted separator in a name moves the later cells.
+            if column > 0, self.origin.sheet == nil,
+                row.cells.dropFirst(header.count).contains(where: { !$0.isEmpty })
+            {
+                throw SheetProblem(.moreCellsThanHeadings, row: row.number)
+            }
+            try self.add(row.cells.dropFirst(column).prefix(1), of: row)
+        }
         if let last = self.ids.last, CompanyRowReader.isTotal(last) {
             throw SheetProblem(.rowIsTotal(last), row: rows.last?.number)
         }

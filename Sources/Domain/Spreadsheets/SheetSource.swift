@@ -21,6 +21,7 @@ package struct SheetSource: Equatable, Sendable {
     let origin: Origin
     /// Whether the first row is certainly the header, as in the output of a database client.
     var startsWithHeader = false
+    private(set) var hiddenColumns: [Range<Int>] = []
 
     /// Reads a text file, or the sheet of a workbook that was open.
     ///
@@ -56,6 +57,7 @@ package struct SheetSource: Equatable, Sendable {
             guard tables < 2 else { throw Self.whichSheet(open) }
         }
         self.text = chosen?.csv ?? []
+        self.hiddenColumns = chosen?.hiddenColumns ?? []
         self.origin = Origin(sheet: chosen?.name ?? "", hiddenRows: chosen?.hiddenRows ?? 0)
     }
 

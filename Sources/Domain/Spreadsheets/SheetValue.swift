@@ -50,6 +50,10 @@ package enum SheetValue {
         if id.count > 2, ["''", "‘’", "“”", "``"].contains("\(id.prefix(1))\(id.suffix(1))") {
             id = String(id.dropFirst().dropLast())
         }
+        // As mail programs write a recipient: `Luis <luis@acme.example>`.
+        if id.hasSuffix(">"), let start = id.lastIndex(of: "<"), id[start...].contains("@") {
+            id = String(id[start...].dropFirst().dropLast())
+        }
         let isAddress = id.utf8.count { $0 == UInt8(ascii: ".") } == 3
         guard !self.isScientific(id), isExact || isAddress || !self.isFormattedNumber(id) else {
             throw SheetProblem(.idFormatted(id))

@@ -51,7 +51,7 @@ final class World {
         let afterPreview = self.startedNode == nil ? try self.cluster.store() : self.present.store
         let answer = try call.map { try self.send($0) }
         try self.catchUp()
-        try self.settle()
+        try self.cluster.settle()
         let store = try self.cluster.store()
         let isSame = call != nil && store.applied == self.present.store.applied
         let turn = Turn(
@@ -118,13 +118,6 @@ final class World {
 
     private func catchUp() throws {
         if self.startedNode.take() != nil { try self.cluster.waitUntilCurrent() }
-    }
-
-    /// Lets the leader do what has become due.
-    private func settle() throws {
-        try self.cluster.wait(for: "the work that is due") {
-            try self.cluster.store().due(now: self.cluster.now, limit: 1).isEmpty
-        }
     }
 
     /// The pages that the caller reads before an approval.

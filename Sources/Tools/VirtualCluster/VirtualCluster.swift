@@ -176,6 +176,13 @@ extension VirtualCluster {
         }
     }
 
+    /// Lets the leader do what has become due.
+    package func settle() throws {
+        try self.wait(for: "the work that is due") {
+            try self.store().due(now: self.now, limit: 1).isEmpty
+        }
+    }
+
     /// Runs `body` while the jobs that the requests so far give to worker threads do not end.
     package func holdingJobs<Found>(during body: () throws -> Found) rethrows -> Found {
         self.runtime.hold(for: .milliseconds(20))

@@ -23,7 +23,7 @@ struct IDListTests {
         "id|name\nana|Ana\nluis|Luis",
         "┌──────┐\n│ who  │\n├──────┤\n│ ana  │\n│ luis │\n└──────┘\n",
         "SET\n who\n-----\n ana\n luis\n", "distinct_id\nana\nluis", "tenantId\nana\nluis",
-        "account_id,email\nana,a@x\nluis,l@x", "0\nana\nluis",
+        "account_id,email\nana,a@x\nluis,l@x", "0\nana\nluis", "id,n\nana,1\nid,n\nluis,2",
     ])
     func everyFormGivesTheSameIDs(text: String) throws {
         #expect(try self.ids(text) == ["ana", "luis"])
@@ -43,6 +43,10 @@ struct IDListTests {
     @Test func onlyAnIDThatWasFormattedIsRefused() throws {
         #expect(try self.ids("2.0\n2.1", of: "version") == ["2.0", "2.1"])
         #expect(try self.ids("10.100.200.123\n=\"1.0\"") == ["10.100.200.123", "1.0"])
+    }
+
+    @Test func aRecipientStandsForItsAddress() throws {
+        #expect(try self.ids("a@x\nLuis Paz <l@x>\nb@x", of: "email") == ["a@x", "l@x", "b@x"])
     }
 
     @Test func theNameOfACompanyIsNoTitle() throws {
@@ -68,6 +72,7 @@ struct IDListTests {
         ("id;n\n1.001;a", "'1.001' is a number"), (" id \n----\n(0 rows)", "no IDs"),
         ("id\n---\na\n1E+05", "row 4"), ("ana|Ana Paz\nluis|Luis", "the columns 'ana'"),
         ("id = ana\n\nid = luis", "part of a record"), ("ana\n#bob\nluis", "an ID or a comment"),
+        ("name,id\nAcme, Inc,ana\nShop,luis", "row 2: there are more cells"),
         ("-[ RECORD 1 ]\nid | ana\n-[ RECORD 2 ]\nid | luis", "part of a record"),
     ])
     func aProblemNamesItsCause(text: String, cause: String) {

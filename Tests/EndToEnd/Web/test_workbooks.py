@@ -58,6 +58,12 @@ def test_only_the_visible_rows_of_the_open_sheet_count(organization):
     assert included(organization, "pilot") == ["ana", "eva"]
 
 
+def test_a_hidden_column_is_not_taken_unasked(organization):
+    book = workbook(["ID", "Customer ID"], ["old", "new"])
+    book.active.column_dimensions["A"].hidden = True
+    assert "the column 'ID' is hidden" in add(organization, saved(book), "columns").json()["detail"]
+
+
 def test_a_code_keeps_the_text_of_its_format(organization):
     shown = {'"C-"0000': "C-1234", r"00\-000": "01-234", '"U"General': "U1234", "#,##0": "1234", '0" kg"': "1234", '"$"0': "1234"}
     shown |= {"[$-409]00000": "01234", "00000;-00000": "01234", '"u-"@': "u-1234", "[$€-407]0": "1234"}

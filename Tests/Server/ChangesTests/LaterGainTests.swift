@@ -104,8 +104,11 @@ struct LaterGainTests {
 
     @Test func thePanelAsksAgainIfMoreUsersWouldGain() throws {
         let team = try ReleaseTeam()
-        try team.admin.updateFlag("pay", ["rollout_percentage": 0, "target_regions": ["MX"]])
-        let id = try team.ana.run("flag rollout pay 100 --propose")["proposal"]
+        try team.admin.updateFlag(
+            "pay",
+            ["rollout_percentage": 100, "enabled": false, "target_regions": ["MX"]]
+        )
+        let id = try team.ana.run("flag enable pay --propose")["proposal"]
         let answer = try team.ben.visitor().act(
             "proposal-decide",
             ["proposal": "\(id)", "approve": "1"]
@@ -113,7 +116,7 @@ struct LaterGainTests {
             try team.admin.updateFlag("pay", ["target_regions": []])
         }
         #expect(answer.text.contains("Nothing was saved"))
-        #expect(try team.rollout() == 0)
+        #expect(try team.admin.flag("pay")["enabled"] == false)
     }
 
     @Test func anEditNamesItsResultAfterTheExperiment() throws {

@@ -18,6 +18,37 @@ extension LaunchTests {
         #expect(try self.served("--plan B") == [false])
     }
 
+    @Test func aScheduleThatFailsInTurnIsNotSaidToRun() throws {
+        try self.run("flag on pay 10% --plan A --at 1h")
+        let later = try self.admin.run("flag on pay --user ana --at 2h")["id"]
+        let warnings = try self.admin.command("flag on pay 50% --plan A").error
+        #expect(warnings.contains("this stops change set \(later)") && !warnings.contains("still"))
+    }
+
+    @Test(arguments: ["--everybody", "0.002% --everybody"])
+    func aLaunchOutlastsAHigherShareOfItsPilot(launch: String) throws {
+        try self.run("flag on pay 0.001% --plan A", "flag on pay \(launch) --at 1h")
+        #expect(try !self.admin.command("flag on pay 99.999% --plan A").error.contains("stops"))
+        self.admin.cluster.skip(.seconds(3_601))
+        #expect(try self.served("--plan A", "--plan B") == [true, launch == "--everybody"])
+    }
+
+    @Test func aProposedShareIsNotForUsersWhoCameLater() throws {
+        let (ana, eva) = (try self.admin.addMember("ana"), try self.admin.addMember("eva"))
+        try self.run("flag on pay 10% --plan A")
+        let id = try ana.run("flag rollout pay 100 --propose")["revision"]
+        #expect(try self.admin.command("flag on pay 10% --everybody").error.contains("\(id)"))
+        #expect(try eva.refusal("proposal approve \(id) --yes").contains("changed"))
+    }
+
+    @Test(arguments: ["--at 1h", "--propose"])
+    func aWiderStopNamesTheChangeThatEndsAPartOfIt(later: String) throws {
+        try self.run("flag on pay --everybody", "flag off pay --company a")
+        let id = try self.admin.run("flag on pay --company a \(later)")["id"]
+        let warnings = try self.admin.command("flag off pay --company a,b").error
+        #expect(warnings.contains("change set \(id) will still end the exception for company a"))
+    }
+
     @Test func aRampOutlastsAStepThatOnlyRaisesIt() throws {
         try self.run("flag on pay 10% --plan A")
         let first = try self.admin.run("flag on pay 50% --at 1h")["id"]

@@ -30,6 +30,7 @@ struct ListSizeTests {
             let id = self.changes.isEmpty ? 1 : self.changes[change % self.changes.count]
             let user = command.hasPrefix("proposal") ? self.reviewer : self.author
             let outcome = try user.outcome(command.replacing("#", with: "\(id)") + " -o json")
+            try self.author.cluster.settle()
             #expect(!(outcome.output + outcome.error).contains(".part-"), "\(command)")
             if outcome.status == 0, command.hasPrefix("segment") {
                 let answer = try outcome.json
@@ -90,6 +91,49 @@ struct ListSizeTests {
                 }
             )
         }
+    }
+
+    @Test(arguments: [0, Self.edge + 100])
+    func aWriteOverHTTPIsOneOfTheWholeList(ballast: Int) throws {
+        let user = try Copy(ballast: ballast).author
+        let path = "\(Acme.production)/segments/beta"
+        let list = { try user.run("segment get beta")["included"].array.count }
+        let read = try user.get(path)
+        try user.run("segment add beta zoe")
+        let stale = ["if-match": "\(read["revision"])"]
+        #expect(try user.request("PUT", path, ["included": ["a"]], headers: stale).status == 412)
+        #expect(try user.request("DELETE", path, headers: stale).status == 412)
+        // As it was read, with one more rule at the end.
+        let rule: JSON = ["clauses": [["attribute": "plan", "operator": "in", "values": ["A"]]]]
+        let present = try user.get(path)
+        try user.send(
+            "PUT",
+            path,
+            ["included": present["included"], "rules": JSON(present["rules"].array + [rule])]
+        )
+        try user.run("segment remove beta u0")
+        #expect(try list() == ballast + 2)
+        try user.send("PUT", path, ["included": ["a"]])
+        #expect(
+            try list() == 1 && user.get("\(Acme.production)/segments")["segments"].array.count == 1
+        )
+        try user.send(
+            "PUT",
+            path,
+            ["included": JSON((0...ballast).map { JSON(stringLiteral: "y\($0)") })]
+        )
+        #expect(try list() == ballast + 1)
+        try user.send("DELETE", path)
+        #expect(try user.get("\(Acme.production)/segments")["segments"].array.isEmpty)
+    }
+
+    @Test(arguments: ["", "--subject beta"])
+    func aCrossingIsOneRowOfTheHistory(filter: String) throws {
+        let user = try Copy(ballast: Self.edge + 1).author
+        try user.run("segment add beta zoe")
+        let lines = try user.output("audit -o table \(filter)").split(separator: "\n")
+        let rows = lines.filter { $0.contains("segment production/beta") }
+        #expect(rows.count == 2 && rows[1].contains("+zoe") && !rows[1].contains("part"), "\(rows)")
     }
 
     @Test(.fullSize) func aLongListHasOneNameOneHistoryAndOneTag() throws {

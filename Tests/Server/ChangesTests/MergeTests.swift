@@ -134,6 +134,28 @@ struct MergeTests {
         #expect(try self.served(["--user zoe", "--user u9"]) == [true, true])
     }
 
+    @Test func aUsersStopThatWaitsGoesBeforeANewOverrideOfTheirCompany() throws {
+        try self.run("flag off pay --user ana --at 1h", "flag override set pay on --for company=a")
+        self.admin.cluster.skip(.seconds(3_601))
+        #expect(try self.served(["--user ana --company a", "--company a"]) == [false, true])
+    }
+
+    @Test func anOverrideThatWaitsBringsNoExceptionBack() throws {
+        try self.run(
+            "flag off pay --user u1",
+            "flag override set pay on --for company=a --at 1h",
+            "flag remove-exception pay --user u1"
+        )
+        self.admin.cluster.skip(.seconds(3_601))
+        #expect(try self.served(["--user u1", "--company a"]) == [true, true])
+    }
+
+    @Test func theStopOfAUserIsUndoneAfterAnOverrideOfACompany() throws {
+        let id = try self.admin.run("flag off pay --user u1")["id"]
+        try self.run("flag override set pay on --for company=a", "undo \(id) --yes")
+        #expect(try self.served(["--user u1", "--company a"]) == [true, true])
+    }
+
     @Test func aCancelledEditOfAListDoesNotComeWithALaterOne() throws {
         let id = try self.admin.run("segment add beta u2 --at 1h")["id"]
         #expect(

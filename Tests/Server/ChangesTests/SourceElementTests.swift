@@ -57,6 +57,35 @@ struct SourceElementTests {
         #expect(try edit()["state"] == "unchanged")
     }
 
+    @Test(arguments: ["--plan A", "--if os=ios", "20% --region MX"], ["", "--source git"])
+    func aPlanOfTheFilesArrivesBesideASecondGroup(group: String, source: String) throws {
+        func commit(_ plans: String, _ options: String = "") throws {
+            let flag = "key: pay, enabled: true, status: active, rollout_percentage: 100"
+            let file = "flags: [{\(flag), target_plans: [\(plans)]}]\nignore: [state]"
+            try self.git.command("apply -f - \(source) \(options) --yes", input: file)
+        }
+        try commit("A, B")
+        try self.admin.run("flag on pay \(group)")
+        try commit("A, C")
+        #expect(try self.served("u --plan A", "u --plan B", "u --plan C") == [true, false, true])
+        guard !source.isEmpty else { return }
+        try commit("A, D", "--at 1h")
+        try commit("A, C")
+        self.admin.cluster.skip(.seconds(3_601))
+        #expect(try self.served("u --plan C", "u --plan D") == [true, false])
+        try commit("")
+        #expect(try self.served("u --plan E") == [true])
+    }
+
+    @Test func aNewStopBehindTheOverrideOfAColleagueIsNamed() throws {
+        try self.commit()
+        try self.admin.run("flag override set pay on --for company=bank")
+        let answer = try self.commit(more: ", {variation: 'off', values: [ana]}")
+        #expect(
+            answer["warnings"].description.contains("for user ana, but company bank comes first")
+        )
+    }
+
     @Test func overwriteLeavesOnlyTheFile() throws {
         try self.commit()
         try self.admin.run("segment add beta u7")

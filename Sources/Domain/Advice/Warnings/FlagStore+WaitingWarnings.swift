@@ -6,6 +6,8 @@ package struct IntendedChange: Sendable {
     /// All its commands, also those that change nothing today.
     let parts: [ChangePart]
     let effects: [Effect]
+    /// Those of the steps of releases that follow at once.
+    package var dueSteps: [Effect] = []
     /// The time for which it is scheduled.
     package var at: Timestamp?
     /// The author, if it is only proposed.
@@ -24,6 +26,9 @@ package struct IntendedChange: Sendable {
 }
 
 extension FlagStore {
+    /// Bounds the search for the schedules that fail in turn.
+    private static let followedSetsMax = 16
+
     /// Warnings about the waiting sets that a change stops, builds on, or leaves to overwrite it.
     ///
     /// - Parameter show: writes a time for people.
@@ -56,9 +61,15 @@ extension FlagStore {
     ) -> [Phrase] {
         guard let waiting = self.claims(of: organization) else { return [] }
         let own = Claims(of: change.parts.lazy.filter(\.isAllowed)).joined
-        let conflicts = Dictionary(
-            uniqueKeysWithValues: self.conflicts(in: organization, with: change.effects)
-        )
+        // A step can take back what has stopped a set already.
+        let later =
+            change.dueSteps.isEmpty
+            ? [] : self.conflicts(in: organization, with: change.effects + change.dueSteps)
+        let conflicts = Dictionary(self.conflicts(in: organization, with: change.effects) + later) {
+            first,
+            _ in first
+        }
+        let dependents = self.dependents(stoppedWith: conflicts.keys, of: organization)
         return waiting.sorted { $0.key < $1.key }.compactMap { id, stated -> Phrase? in
             let claims = stated.joined
             guard change.obstacles[id] == nil, let stored = self.changeSet(id, of: organization)
@@ -96,6 +107,7 @@ extension FlagStore {
             }
             guard let conflict = conflicts[id] else {
                 guard change.at == nil, change.proposer == nil else { return nil }
+                if let object = dependents[id] { return .stopsSchedule(name, object.phrase) }
                 if self.addsException(change.effects, against: stored) {
                     return .exceptionHolds(name)
                 }
@@ -114,6 +126,25 @@ extension FlagStore {
                 && Set(stored.parts.map(\.command)).isSubset(of: change.parts.map(\.command))
             return isRepeated ? nil : .onlyOneIsApplied(name, conflict.object)
         }
+    }
+
+    /// The schedules that end when some sets fail, each with an object that they share.
+    private func dependents(
+        stoppedWith failing: some Sequence<Revision>,
+        of organization: String
+    ) -> [Revision: ChangedObject] {
+        var (open, stopped): ([Revision], [Revision: ChangedObject]) = (failing.sorted(), [:])
+        for _ in 0..<Self.followedSetsMax {
+            guard let set = open.popLast().flatMap({ self.changeSet($0, of: organization) }) else {
+                break
+            }
+            for later in self.dependents(of: set) where later.mustStop {
+                if stopped.updateValue(later.object, forKey: later.set.id) == nil {
+                    open.append(later.set.id)
+                }
+            }
+        }
+        return stopped
     }
 
     /// Warnings about the schedules that were planned on a set that a command cancels or rejects.

@@ -35,6 +35,26 @@ extension FlagStore {
         }
     }
 
+    /// The waiting sets that will end some of a flag's exceptions, each with those.
+    package func waitingSets(
+        ending exceptions: [[Clause]],
+        of flag: Flag,
+        in place: EnvironmentID
+    ) -> [(set: ChangeSet, ended: [[Clause]])] {
+        let object = ChangedObject(.flag, flag.key.rawValue, in: place.environment)
+        guard !exceptions.isEmpty, let claims = self.changeSets.claims[place.organization] else {
+            return []
+        }
+        return claims.filter { $0.value.objects[object] != nil }.map(\.key).sorted().compactMap {
+            id in
+            guard let stored = self.changeSets[place.organization, id] else { return nil }
+            let parts = stored.parts.filter { $0.object == object }
+            let shares = FlagShares(flag.stating(Array(parts), of: stored.set))
+            let ended = exceptions.filter { !shares.excepts($0) }
+            return ended.isEmpty ? nil : (stored.set, ended)
+        }
+    }
+
     /// Whether a change adds an exception that also holds for the users to whom a waiting switch gives the flag.
     package func addsException(_ effects: [Effect], against stored: StoredChangeSet) -> Bool {
         guard self.rules.mergesWaitingChanges, stored.set.isSwitch else { return false }

@@ -50,7 +50,8 @@ package struct Outlook: Sendable {
             return (stored.set, Array(own.reversed()))
         }
         for (set, own) in relevant.reversed() {
-            guard let object = own.first?.object else { continue }
+            guard let first = own.first else { continue }
+            let object = Claims(of: [first]).object(of: first)
             if self.run(own, of: set) != nil {
                 self.sets.append((set, object))
             } else {

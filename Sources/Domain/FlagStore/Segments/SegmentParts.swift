@@ -46,6 +46,9 @@ extension SegmentDefinition {
         self.wholeKey != self.key || self.segmentKeys.contains(self.partKeys[0])
     }
 
+    /// Whether one of its rules names its parts.
+    package var namesParts: Bool { self.rules.contains(self.partsRule) }
+
     /// Whether one segment can store it.
     package var needsNoParts: Bool {
         self.included.count <= FlagsLimits.segmentEntriesMax
@@ -77,7 +80,7 @@ extension SegmentDefinition {
     /// The same for some of its parts.
     package func joined(with parts: [SegmentDefinition]) -> SegmentDefinition {
         var whole = self
-        if whole.rules.last == self.partsRule { whole.rules.removeLast() }
+        whole.rules.removeAll { [rule = self.partsRule] in $0 == rule }
         whole.included += parts.flatMap(\.included)
         return whole
     }

@@ -12,6 +12,30 @@ package struct SegmentRow: Equatable, Sendable {
 
     package init(before: Value, after: Value) { (self.before, self.after) = (before, after) }
 
+    /// One row for the changes of a segment and its parts, by key; its list has only the entries of those rows.
+    package init(joining rows: [String: SegmentRow], of key: String) throws {
+        var root: [Segment?]?
+        var parts: [[Segment?]] = []
+        for (name, row) in rows.mapValues(\.excerpt).sorted(by: { $0.key < $1.key }) {
+            let versions = try [row.before, row.after].map {
+                $0 == .null ? nil : try Segment(document: $0)
+            }
+            if name == key { root = versions } else { parts.append(versions) }
+        }
+        // Without a change of the segment itself, any equal fields do.
+        var unchanged = parts.first.flatMap { $0[0] ?? $0[1] }
+        let attribute = unchanged?.definition.attribute ?? ""
+        unchanged?.definition = SegmentDefinition(key: key, attribute: attribute)
+        let sides = (root ?? [unchanged, unchanged]).enumerated().map { side, own -> Value in
+            guard var segment = own else { return .null }
+            segment.definition = segment.definition.joined(
+                with: parts.compactMap { $0[side]?.definition }
+            )
+            return segment.document
+        }
+        self.init(before: sides[0], after: sides[1])
+    }
+
     /// Whether its lists lack the entries that stayed.
     package var isAbridged: Bool { self.after[Self.mark] != .null }
 

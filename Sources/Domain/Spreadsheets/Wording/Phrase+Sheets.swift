@@ -181,6 +181,15 @@ extension Phrase {
         es:
             "se omitieron filas ocultas: {0}; para incluirlas, quita el filtro o muéstralas, y guarda"
     )
+    static let columnHidden = Phrase(
+        en: "the column '{0}' is hidden: name the one with the IDs (--column)",
+        es: "la columna '{0}' está oculta: indica la de los ID (--column)"
+    )
+    static let moreCellsThanHeadings = Phrase(
+        en: "there are more cells than headings: put texts that contain the separator in quotes",
+        es:
+            "hay más celdas que encabezados: pon entre comillas los textos que contienen el separador"
+    )
     static let linesAreRecords = Phrase(
         en: "'{0}' is a part of a record, not an ID: export the result as a table or as CSV",
         es: "'{0}' es parte de un registro, no un ID: exporta el resultado como tabla o como CSV"

@@ -6,7 +6,7 @@ internal import Service
 
 extension ChangeRequest: ChangeSetRequest {
     package var readsRecords: Bool {
-        self.changes.contains { if case .restoreFlag = $0.command { true } else { false } }
+        self.changes.contains(where: \.command.isRestore)
     }
 
     package func draft(in context: PlanningContext) throws(Status) -> ChangeDraft {
@@ -24,7 +24,7 @@ extension ChangeRequest: ChangeSetRequest {
                 throw .invalid(.partsConflict(other + 1, index + 1, what))
             }
         }
-        return ChangeDraft(self.changes, source: self.source)
+        return ChangeDraft(try self.changes.dividingLists(in: context), source: self.source)
     }
 }
 

@@ -17,9 +17,12 @@ extension ChangesFeature {
     }
 
     /// Commits a change set entry by entry, so that other writes go between them.
+    ///
+    /// - Parameter receipt: the form of the answer that an idempotency key keeps.
     func commit(
         _ preparation: Preparation,
-        in context: ServiceContext
+        in context: ServiceContext,
+        receipt: (ChangeResponse) -> any WireMessage = { $0 }
     ) async throws(Status) -> ChangeResponse {
         switch preparation {
         case .answered(let answer): return answer
@@ -35,7 +38,11 @@ extension ChangesFeature {
             let reservation = try await context.admit(set.growth)
             defer { extendLifetime(reservation) }
             while let write = set.next {
-                let revision = try await set.commit(write, in: context)
+                let revision = try await set.commit(
+                    write,
+                    answer: set.isStaging ? nil : receipt(set.pendingAnswer),
+                    in: context
+                )
                 let store = try await context.host.state()
                 set.committed(as: revision, in: store)
             }
@@ -49,13 +56,11 @@ extension PreparedChangeSet {
     /// Commits the next entry, and discards the staged ones if that fails.
     fileprivate func commit(
         _ write: WriteRequest,
+        answer: (any WireMessage)?,
         in context: ServiceContext
     ) async throws(Status) -> Revision {
         do throws(Status) {
-            return try await context.commit(
-                write,
-                answer: self.isStaging ? nil : self.pendingAnswer
-            )
+            return try await context.commit(write, answer: answer)
         } catch {
             // A submission that may have been logged must stay. The leader discards what is left.
             let mayBeSubmitted = error.code == .unknown && !self.isStaging

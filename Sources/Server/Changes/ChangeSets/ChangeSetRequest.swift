@@ -131,6 +131,8 @@ package struct ChangeDraft: Sendable {
     /// As in `ChangeSet`.
     package var source: String
     package var warnings: [Phrase] = []
+    /// Warnings about what waiting sets will still do, unless the changes stop them.
+    var reminders: [(set: Revision, warning: Phrase)] = []
     /// As in `ChangeResponse`.
     package var summary: Phrase?
     /// As in `ChangeSet`.

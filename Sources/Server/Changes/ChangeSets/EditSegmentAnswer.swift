@@ -81,7 +81,7 @@ extension EditSegmentRequest: ChangeSetRequest {
         draft.warnings += [list?.origin.warning].compactMap(\.self)
         if self.isRemoval {
             let absent = seen.subtracting((known?.included ?? []).lazy.map { Array($0.utf8) })
-            draft.warnings += self.warnings(aboutSchedulesAdding: absent, to: place, in: present)
+            draft.reminders = self.warnings(aboutSchedulesAdding: absent, to: place, in: present)
         }
         return draft
     }
@@ -91,7 +91,7 @@ extension EditSegmentRequest: ChangeSetRequest {
         aboutSchedulesAdding ids: Set<[UInt8]>,
         to place: EnvironmentID,
         in context: PlanningContext
-    ) -> [Phrase] {
+    ) -> [(set: Revision, warning: Phrase)] {
         guard !ids.isEmpty, self.terms.at.isEmpty else { return [] }
         for stored in context.store.schedules(of: self.organization) {
             for case .putSegment(place, let segment) in stored.parts.lazy.map(\.command)
@@ -99,12 +99,16 @@ extension EditSegmentRequest: ChangeSetRequest {
                 guard let at = stored.set.at,
                     let id = segment.included.first(where: { ids.contains(Array($0.utf8)) })
                 else { continue }
+                let (time, set) = (context.scheduledTime(at, of: self.organization), stored.set.id)
                 return [
-                    .scheduleAddsID(
-                        stored.set.id,
-                        TextRules.abridged(id),
-                        context.scheduledTime(at, of: self.organization),
-                        Phrase.cancelCommand(stored.set.id)
+                    (
+                        set,
+                        .scheduleAddsID(
+                            set,
+                            TextRules.abridged(id),
+                            time,
+                            Phrase.cancelCommand(set)
+                        )
                     )
                 ]
             }

@@ -109,7 +109,15 @@ struct LaterChanges {
     func checkStops(lackingIn wanted: FlagDefinition) throws(Status) {
         guard self.isChanged else { return }
         let last = self.change.revisions.upperBound
-        var search = StopSearch(from: self.present, to: wanted) {
+        // An override that repeats a target is no stop of its own.
+        let copies = Set(
+            FlagRanking(self.present).rows.filter { $0.form == .copy }.flatMap(\.listings)
+        )
+        var present = self.present
+        present.targeting.overrides.removeAll {
+            copies.contains([$0.level.attribute, $0.subject, $0.variation])
+        }
+        var search = StopSearch(from: present, to: wanted) {
             $0.revision > last && $0.source != UndoRequest.source
         }
         guard search != nil else { return }
@@ -120,22 +128,6 @@ struct LaterChanges {
         if let revision = search?.found.values.map(\.revision).max() {
             throw self.change.refusal(.undoTurnedOffAgain, revision)
         }
-    }
-
-    /// A result without the overrides that later changes have written to repeat a target which it ends.
-    mutating func withoutRepeats(_ wanted: FlagDefinition) throws(Status) -> FlagDefinition {
-        guard self.isChanged, !wanted.targeting.overrides.isEmpty else { return wanted }
-        let listings = { (flag: Flag, forms: [RankedRow.Form]) in
-            Set(FlagRanking(flag).rows.filter { forms.contains($0.form) }.flatMap(\.listings))
-        }
-        let ended = listings(self.present, [.copy])
-            .intersection(listings(self.present.with(wanted), [.override]))
-            .subtracting(listings(try self.flagAfterChange(), [.override, .copy]))
-        var result = wanted
-        result.targeting.overrides.removeAll {
-            ended.contains([$0.level.attribute, $0.subject, $0.variation])
-        }
-        return result
     }
 
     private var isChanged: Bool { self.present.revision > self.change.revisions.upperBound }

@@ -66,29 +66,14 @@ struct PastChange {
 
     private init(joining changes: [PastChange]) throws(Status) {
         let object = changes[0].whole
-        var root: [Segment?]?
-        var parts: [[Segment?]] = []
-        for change in changes.sorted(by: { $0.object.subject < $1.object.subject }) {
-            let row = SegmentRow(
-                before: change.before.map(Value.object(of:)) ?? .null,
-                after: change.after.map(Value.object(of:)) ?? .null
-            ).excerpt
-            let versions: [Segment?] = try [row.before, row.after].map { (side) throws(Status) in
-                side == .null ? nil : try side.fields.object() as Segment
-            }
-            if change.object == object { root = versions } else { parts.append(versions) }
+        let rows = changes.map {
+            let sides = [$0.before, $0.after].map { $0.map(Value.object(of:)) ?? .null }
+            return ($0.object.subject, SegmentRow(before: sides[0], after: sides[1]))
         }
-        // Without a change of the segment itself, any equal fields do.
-        var unchanged = parts[0][0] ?? parts[0][1]
-        let attribute = unchanged?.definition.attribute ?? ""
-        unchanged?.definition = SegmentDefinition(key: object.subject, attribute: attribute)
-        let sides = (root ?? [unchanged, unchanged]).enumerated().map { side, own -> Members? in
-            guard var segment = own else { return nil }
-            segment.definition = segment.definition.joined(
-                with: parts.compactMap { $0[side]?.definition }
-            )
-            return segment.document.fields
+        guard let row = try? SegmentRow(joining: Dictionary(rows) { $1 }, of: object.subject) else {
+            throw .unreadableRow
         }
+        let sides = [row.before, row.after].map { $0 == .null ? nil : $0.fields }
         let revisions = changes.flatMap { [$0.revisions.lowerBound, $0.revisions.upperBound] }
         (self.object, self.before, self.after) = (object, sides[0], sides[1])
         self.revisions = (revisions.min() ?? .zero)...(revisions.max() ?? .zero)

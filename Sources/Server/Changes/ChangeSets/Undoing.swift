@@ -180,7 +180,6 @@ struct Undoing {
         var current = present.definition
         var wanted = try since.merge(undoing: earlier, later, in: self.context.store)
         try since.checkStops(lackingIn: wanted)
-        wanted = try since.withoutRepeats(wanted)
         if present.isArchived {
             if !later.isArchived, wanted == current { return }
             guard later.isArchived else { throw change.refusal(.undoConflict, "archived") }
@@ -278,6 +277,10 @@ struct Undoing {
         if let id = later.release,
             self.context.store.release(id, of: self.organization)?.step ?? 0 > 0
         {
+            // A first step that kept the share leaves nothing else to conflict with.
+            if earlier.definition == later.definition {
+                try change.checkUnchanged([Flag.Field.rollout.rawValue])
+            }
             self.warnings.append(
                 .laterStepsStay(change.object.phrase, change.revisions.lowerBound.rawValue - 1)
             )

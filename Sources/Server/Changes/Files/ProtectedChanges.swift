@@ -120,7 +120,11 @@ private struct Search {
             guard let (names, document) = command.statedFields else { continue }
             let later = ObjectFields(document)
             // A removal says nothing about fields.
-            let stated = document == .null ? [ObjectFields.existence] : names ?? Array(self.open)
+            var stated = document == .null ? [ObjectFields.existence] : names ?? Array(self.open)
+            // An audience that moves to the rules is not emptied.
+            if case .updateFlag(_, _, let patch) = command, patch.storesGroups {
+                stated.removeAll(where: ObjectFields.audienceNames.contains)
+            }
             for name in stated where self.open.contains(name) && later[name] == self.wanted[name] {
                 self.decide(name, .scheduled(set))
             }

@@ -75,6 +75,7 @@ extension ChangePlan {
             {
                 write.basedOn = nil
             }
+            if self.followsSchedules { try write.checkBasisOfFutureFlag(in: context.store) }
             let rights = self.inspect(
                 write,
                 on: run.store,
@@ -118,6 +119,10 @@ extension ChangePlan {
             flagsMax: draft.source == FilePlan.source ? .max : ChangeImpact.flagsMax,
             in: context
         )
+        if !draft.reminders.isEmpty {
+            let ended = Set(context.store.conflicts(in: organization, with: self.effects).map(\.id))
+            self.warn(draft.reminders.filter { !ended.contains($0.set) }.map(\.warning))
+        }
         if terms.isProposal { self.checkApprovers(in: context) }
     }
 
@@ -231,5 +236,15 @@ extension Command {
     fileprivate var statesLists: Bool {
         guard case .updateFlag(_, _, let patch) = self else { return false }
         return !patch.fields.isDisjoint(with: FlagPatch.lists)
+    }
+}
+
+extension WriteRequest {
+    /// Refuses the revision of a flag that only an earlier schedule creates, which the log could not compare.
+    fileprivate func checkBasisOfFutureFlag(in store: FlagStore) throws(Status) {
+        guard case let object = self.part.object, object.kind == .flag, let place = self.part.place,
+            store.flag(place, FlagKey(object.subject)) == nil
+        else { return }
+        try ChangeTerms(basedOn: self.basedOn).checkBasis(of: object.phrase, changedAt: nil, by: "")
     }
 }

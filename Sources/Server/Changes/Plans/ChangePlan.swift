@@ -1,6 +1,7 @@
 package import Advice
 package import BanderaClientProtocol
 internal import BanderaWire
+internal import Declarative
 package import FlagStore
 package import Flags
 internal import Service
@@ -196,9 +197,25 @@ extension ChangePlan {
             limit: flagsMax
         )
         self.checkSpelling(of: asked, in: context)
+        if self.source == FilePlan.source { self.checkNewStops(leaving: after) }
         if asked.count == 1 { self.checkRestore(asked[0].command) }
         self.checkWaitingChanges(against: asked, proposer: proposer, in: context)
         self.effects = []
+    }
+
+    /// Warns of the IDs that files turn off behind an override, which the files need not have.
+    private mutating func checkNewStops(leaving store: FlagStore) {
+        for case .flag(let row) in self.effects
+        where row.before?.targeting.targets != row.after.targeting.targets {
+            guard let old = row.before, let new = store.flag(row.environment, old.key)?.flag,
+                !new.targeting.overrides.isEmpty
+            else { continue }
+            let (rows, known) = (new.recipientRows, Set(old.recipientRows.flatMap(\.singles)))
+            let stops = rows.filter { $0.isException }.compactMap { $0.without(known.contains) }
+            let ahead = rows.passing(stops).flatMap(\.singles).filter(known.contains)
+            guard !ahead.isEmpty else { continue }
+            self.warn([.passesNewStop(new.key, stops.phrase { $1 }, ahead.phrase { $1 })])
+        }
     }
 
     /// Warns of the waiting changes that these stop or build on.
@@ -217,8 +234,9 @@ extension ChangePlan {
         var next = self.after
         // The dry run of a single write has done this.
         if self.isAtomic { next.follow(self.effects, of: organization) }
-        let effects = self.effects + next.takeDueSteps(after: self.effects, since: self.before)
-        var intended = IntendedChange(asked, effects: effects)
+        var intended = IntendedChange(asked, effects: self.effects)
+        intended.dueSteps = next.takeDueSteps(after: self.effects, since: self.before)
+        let effects = self.effects + intended.dueSteps
         intended.at = self.at
         intended.source = self.source
         intended.proposer = proposer
@@ -239,8 +257,8 @@ extension ChangePlan {
                 since: others
             )
         }
-        // An emergency waits for no further analysis.
-        let isUrgent = asked.contains(where: \.command.isUrgent)
+        // An emergency waits for no further analysis; a restore can bring rules back that a schedule then fills.
+        let isUrgent = asked.contains { $0.command.isUrgent && !$0.command.isRestore }
         if self.at == nil, proposer == nil, !isUrgent {
             intended.endedObstacles = next.obstacles(
                 in: organization,

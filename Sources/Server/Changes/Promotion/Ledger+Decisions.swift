@@ -1,5 +1,6 @@
 internal import BanderaReleases
 internal import BanderaWire
+internal import Declarative
 internal import FlagStore
 internal import Flags
 internal import Ledger
@@ -17,7 +18,7 @@ extension Ledger {
         in place: EnvironmentID,
         countingShares countsShares: Bool = false
     ) throws(Status) -> (row: ObjectRow, isAddition: Bool)? {
-        let names = [Flag.Field.plans, .roles, .companies, .regions].map(\.rawValue)
+        let names = ObjectFields.audienceNames
         var found: ObjectRow?
         var (earlier, later) = (flag.document.fields, flag.document.fields)
         try self.visitRows(of: flag, in: place) { row in

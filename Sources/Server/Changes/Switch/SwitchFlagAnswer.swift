@@ -106,6 +106,13 @@ extension SwitchFlagRequest: ChangeSetRequest {
         if isAlone { draft.warnings += wording.warnings(aboutGroupsLostIn: wanted) }
         if !self.isOn, self.namesUsers {
             draft.warnings += wording.warnings(aboutOverridesLostIn: wanted)
+            if !self.terms.isLater {
+                draft.reminders = wording.warnings(
+                    aboutRepeated: switches,
+                    in: present.store,
+                    isOnlyRepeated: wanted == flag
+                )
+            }
         }
         if let id = self.users.first(where: { $0.contains(" ") || $0.contains(";") }) {
             draft.warnings.append(.isOneUser(TextRules.quoted(id)))
@@ -280,7 +287,7 @@ extension SwitchFlagRequest: ChangeSetRequest {
                     self.key,
                     wording.recipients(whenOn: restored ?? flag),
                     (self.terms.at.isEmpty ? Phrase.runOnFirst : .scheduleOnFirst)(
-                        self.arguments,
+                        self.arguments + (restored == nil ? " 100%" : ""),
                         place
                     ),
                     Phrase.addOnly

@@ -95,6 +95,34 @@ struct SwitchWording {
         return staying.isEmpty ? sentence : .staysOffFor(sentence, self.list(staying))
     }
 
+    /// Warnings about the waiting sets that end an exception which the flag had already: no merge sees that it was repeated.
+    ///
+    /// - Parameter isOnlyRepeated: whether nothing changes, so that the plan names the schedules.
+    func warnings(
+        aboutRepeated switches: [FlagSwitch],
+        in store: FlagStore,
+        isOnlyRepeated: Bool
+    ) -> [(set: Revision, warning: Phrase)] {
+        let named = switches.flatMap { one in
+            one.listedLevel.map { level in
+                one.group.condition[0].texts.map { [Clause](listing: $0, of: level.attribute) }
+            } ?? [one.group.condition]
+        }
+        let repeated = named.filter(FlagShares(self.flag).excepts)
+        return store.waitingSets(ending: repeated, of: self.flag, in: self.place).compactMap {
+            set,
+            ended in
+            guard set.at == nil || !isOnlyRepeated else { return nil }
+            let warning = Phrase.endsExceptionLater(
+                set.id,
+                self.list(ended.map(RecipientRow.init(excepting:))),
+                set.state == .proposed
+                    ? Phrase.rejectCommand(set.id, self.place) : .cancelCommand(set.id)
+            )
+            return (set.id, warning)
+        }
+    }
+
     /// The warning about overrides that an exception replaces, because its removal does not bring them back.
     func warnings(aboutOverridesLostIn wanted: Flag) -> [Phrase] {
         let kept = Set(wanted.allOverrides.map { [$0.level.attribute, $0.subject, $0.variation] })

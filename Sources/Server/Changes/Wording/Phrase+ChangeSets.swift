@@ -20,6 +20,12 @@ extension Phrase {
         en: "this change checks no revision: omit If-Match, based_on or --if-revision",
         es: "este cambio no comprueba ninguna revisión: omite If-Match, based_on o --if-revision"
     )
+    static let passesNewStop = Phrase(
+        en:
+            "the files turn flag {0} off for {1}, but {2} comes first; to change that, use flag off",
+        es:
+            "los archivos apagan el flag {0} para {1}, pero {2} va antes; para cambiarlo, usa flag off"
+    )
     static let takesNoBasis = Phrase(
         en: "this request is not about one object, so it takes no based_on: omit it",
         es: "esta solicitud no trata de un solo objeto, así que no admite based_on: omítelo"

@@ -122,6 +122,14 @@ extension Phrase {
         en: "remove the exception (flag remove-exception)",
         es: "quita la excepción (flag remove-exception)"
     )
+    static let endsExceptionLater = Phrase(
+        en: "change set {0} will still end the exception for {1}; to stop it: {2}",
+        es: "el conjunto de cambios {0} aún terminará la excepción para {1}; para detenerlo: {2}"
+    )
+    static let rejectCommand = Phrase(
+        en: "bandera proposal reject {0} -e {1}",
+        es: "bandera proposal reject {0} -e {1}"
+    )
     static let nothingScheduled = Phrase(
         en:
             "flag {0} will be that way by then, so nothing is scheduled; schedule this after the change that it should end",

@@ -19,7 +19,7 @@ extension ChangesFeature {
         }
         guard !write.isDryRun, write.command.queries.isEmpty,
             context.store.changeSet(approvedBy: write.command) == nil,
-            !write.hasCostlyPlan(in: context.store)
+            !write.hasCostlyPlan(in: context.store), !write.isOfLongList(in: context.store)
         else { return nil }
         let work = context.store.work(applying: write.command)
         guard work <= FlagsLimits.loopWorkMax else { return nil }
@@ -40,6 +40,9 @@ extension ChangesFeature {
         in context: ServiceContext
     ) async throws(Status) -> WriteResponse {
         try self.validate(request, in: context.store)
+        if let response = try await self.answer(asChangeSet: request, in: context) {
+            return response
+        }
         let write = try await self.complete(request, in: context)
         let warnings = try await self.measurement.checkQueries(of: write.command, in: context)
         let store = try await context.host.state()
@@ -67,6 +70,33 @@ extension ChangesFeature {
         guard !write.isDryRun else { return planned.response }
         let revision = try await context.commit(write, work: work, answer: planned.response)
         return planned.response(at: revision)
+    }
+
+    /// Makes the write of a long list; `nil` unless that needs a change set.
+    private func answer(
+        asChangeSet write: WriteRequest,
+        in context: ServiceContext
+    ) async throws(Status) -> WriteResponse? {
+        guard write.isOfLongList(in: context.store),
+            context.store.cluster.format >= FormatLevel.events
+        else { return nil }
+        let owner = write.command.organization
+        var terms = ChangeTerms(
+            reason: write.reason,
+            isDryRun: write.isDryRun,
+            isProposal: write.isProposal
+        )
+        (terms.session, terms.sequence) = (write.session, write.sequence)
+        var request = ChangeRequest(organization: owner, changes: [], terms: terms)
+        if let answer = request.earlierAnswer(in: context) { return WriteResponse(answer) }
+        let planning = PlanningContext(context)
+        let writes = try await context.compute(for: owner, isPlan: true) { () throws(Status) in
+            try write.divided(in: planning)
+        }
+        guard let writes else { return nil }
+        request.changes = writes
+        let preparation = try await request.prepare(in: context)
+        return WriteResponse(try await self.commit(preparation, in: context) { WriteResponse($0) })
     }
 
     private func validate(_ write: WriteRequest, in store: FlagStore) throws(Status) {
@@ -125,6 +155,14 @@ extension ChangesFeature {
         var context = context
         context.signals = self.measurement.signals
         return context
+    }
+}
+
+extension WriteResponse {
+    fileprivate init(_ set: ChangeResponse) {
+        self.init(revision: set.state == ChangeSet.State.proposed.rawValue ? set.id : set.revision)
+        (self.warnings, self.effects) = (set.warnings, set.effects)
+        (self.rights, self.approvals) = (set.rights, set.approvals)
     }
 }
 
@@ -192,7 +230,8 @@ extension WriteRequest {
     ///
     /// An emergency waits for no thread.
     private func needsForecast(in store: FlagStore) -> Bool {
-        store.hasWaitingChanges(in: self.command.organization) && !self.command.isUrgent
+        store.hasWaitingChanges(in: self.command.organization)
+            && (!self.command.isUrgent || self.command.isRestore)
             && (self.command.mayAffectUsers || self.needsPlan(in: store))
     }
 
@@ -217,6 +256,8 @@ extension WriteRequest {
 }
 
 extension Command {
+    var isRestore: Bool { if case .restoreFlag = self { true } else { false } }
+
     /// Whether it can be based on a revision, which the state machine then compares with that of its object.
     fileprivate var takesBasis: Bool {
         switch self {

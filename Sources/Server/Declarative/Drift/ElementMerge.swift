@@ -64,7 +64,26 @@ struct ElementMerge {
             !known.contains($0.id) && flag.share(of: $0.serve) > .none
                 && stopped.contains($0.clauses.key)
         }
+        if all[0].audience != all[2].audience, flag.audience != all[2].audience,
+            let share = flag.share(ofGroup: all[2].audience.clauses)
+        {
+            // The files have edited an audience that the switch has since made one group of several.
+            let keepsShare = all[0].rollout == all[2].rollout
+            for index in [0, 2] {
+                all[index].targeting.rules = FlagGroups(flag.with(all[index])).ownRules
+                if keepsShare { all[index].rollout = share }
+            }
+        }
         let merge = FlagMerge(mine: all[0], theirs: flag, base: all[2])
         return merge.conflicts.isEmpty ? merge.merged.document : nil
+    }
+}
+
+extension Flag {
+    /// The share of the group or rule that has a condition; `nil` if it has none.
+    fileprivate func share(ofGroup condition: [Clause]) -> RolloutPercentage? {
+        guard self.hasGroupRules, !condition.isEmpty else { return nil }
+        let share = FlagShares(self).share(of: condition)
+        return share > .none || FlagGroups(self).main.condition.isSame(as: condition) ? share : nil
     }
 }

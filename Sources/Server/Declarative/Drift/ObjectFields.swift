@@ -1,4 +1,5 @@
 package import BanderaClientProtocol
+internal import BanderaReleases
 package import Flags
 internal import Merging
 
@@ -114,6 +115,18 @@ extension ObjectChange {
     package var object: ChangedObject {
         ChangedObject(kind: self.kind, environment: self.environment, subject: self.subject)
     }
+}
+
+extension ObjectFields {
+    /// The names of the lists of an audience.
+    package static let audienceNames = [Flag.Field.plans, .roles, .companies, .regions].map(
+        \.rawValue
+    )
+}
+
+extension FlagPatch {
+    /// Whether its rules store groups, or the condition of the rollout.
+    package var storesGroups: Bool { self.rules?.contains(where: \.isGenerated) == true }
 }
 
 extension Command {

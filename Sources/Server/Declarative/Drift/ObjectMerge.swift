@@ -1,4 +1,5 @@
 internal import BanderaClientProtocol
+internal import BanderaReleases
 internal import FlagStore
 internal import Flags
 
@@ -53,7 +54,7 @@ struct ObjectMerge {
             self.record.hashes = base.hashes.filter { $0.key != ObjectFields.existence }
         }
         if let base, base.hashes != self.record.hashes {
-            self.edit = SourceEdit(base: base, file: file)
+            self.edit = SourceEdit(base: base, file: file, hasGroups: flag?.hasGroupRules == true)
         }
         let movesOtherShare = self.movesOtherShare
         for name in self.live.written(by: self.wanted).union(movesOtherShare ? [Self.rollout] : [])

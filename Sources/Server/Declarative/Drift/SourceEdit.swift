@@ -6,6 +6,8 @@ struct SourceEdit: Sendable {
     let base: SourceRecord
     /// Empty if the object is pruned.
     let file: ObjectFields
+    /// Whether it is a flag whose rules store groups.
+    var hasGroups = false
     /// The lists whose elements are known, by name.
     var lists: [String: ListChange] = [:]
 
@@ -28,7 +30,7 @@ struct SourceEdit: Sendable {
                 let stated = document[name].arrayItems ?? []
                 // An empty audience means everybody, so the files' edit replaces the schedule's.
                 let isWhole =
-                    [Flag.Field.plans, .roles, .companies, .regions].map(\.rawValue).contains(name)
+                    ObjectFields.audienceNames.contains(name)
                     && !self.base.matches(name, in: self.file)
                     && ([stated, change.file, change.before].contains([])
                         || change.last.text.isEmpty)
@@ -44,7 +46,15 @@ struct SourceEdit: Sendable {
         case .putSegment(let place, let old):
             let segment = try SegmentDefinition(document: carrying(old.document) { _ in true })
             return (.putSegment(place, segment), isOverruled)
-        case .updateFlag(let place, let key, let old):
+        case .updateFlag(let place, let key, var old):
+            // Its rules store the audience of earlier files as a group.
+            if old.storesGroups || self.hasGroups && old.rules != nil,
+                ObjectFields.audienceNames.contains(where: { !self.base.matches($0, in: self.file) }
+                )
+            {
+                old.remove([.rules, .plans, .roles, .companies, .regions])
+                return (old.isEmpty ? nil : .updateFlag(place, key, old), true)
+            }
             let names = old.fields.inOrder.map(\.rawValue)
             guard names.contains(where: { self.lists[$0] != nil }) else { return (command, false) }
             var patch = try FlagPatch(document: carrying(old.document, names.contains))

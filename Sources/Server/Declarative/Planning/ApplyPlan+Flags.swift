@@ -45,6 +45,7 @@ extension ApplyPlan {
         wanted.keepControlled(of: known)
         wanted = try self.completed(wanted, replacing: present)
         wanted.settleGroups(of: known)
+        if item.ignored.contains(.rollout) { wanted.replaceMovedAudience(of: known) }
         return try self.update(of: known, to: wanted, in: place)
     }
 

@@ -4,14 +4,6 @@ internal import FlagStore
 package import Flags
 
 extension AuditRow {
-    /// Its subject, with a segment in place of the part that stores some of its IDs.
-    package var wholeSubject: String {
-        guard self.kind == ChangedObject.Kind.segment.rawValue,
-            let document = try? JSONReader.value(self.after.isEmpty ? self.before : self.after)
-        else { return self.subject }
-        return SegmentDefinition.wholeKey(of: self.subject, in: document)
-    }
-
     /// The row as a line of an error message.
     package var line: String {
         let changes = (try? Difference(self))?.sentence ?? ""

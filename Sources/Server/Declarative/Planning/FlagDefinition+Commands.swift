@@ -1,5 +1,6 @@
 internal import BanderaReleases
 package import Flags
+internal import Merging
 
 /// The commands that give a flag a definition.
 extension FlagDefinition {
@@ -67,6 +68,21 @@ extension FlagDefinition {
             return isOwn ? rule : rule.followsRollout ? renamed[rule.clauses]?.popLast() : nil
         }
         self.targeting.rules = flag.rules(withOwn: own)
+    }
+
+    /// Lets the lists of its audience replace their earlier versions, which a second group has moved to the flag's rules.
+    mutating func replaceMovedAudience(of flag: Flag) {
+        guard self.targeting.storesGroups, !flag.isControlled, flag.audience.isEverybody else {
+            return
+        }
+        var groups = FlagGroups(flag.with(self))
+        let (lists, known) = (self.audience.clauses, groups.main.condition)
+        groups.main.condition.removeAll { old in
+            lists.contains {
+                $0.listedField == old.listedField && !Set($0.texts).isDisjoint(with: old.texts)
+            }
+        }
+        if groups.isExact, groups.main.condition != known { self = groups.stored().definition }
     }
 
     /// Stores its groups anew after an edit of an exported file: of the rollout, of a share, or by rules at the end.

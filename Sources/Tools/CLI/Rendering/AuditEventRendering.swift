@@ -12,6 +12,8 @@ struct AuditEventRendering: Sendable {
     /// The first parts of a set, which wait for its row, and the number of all.
     private var parts: [AuditRow] = []
     private var partCount = 0
+    /// The last rows, if they are of one change of a segment, which can have more.
+    private var segment: [AuditRow] = []
 
     private static let partsMax = 20
     private static let columns: [Table.Column] = [
@@ -35,6 +37,22 @@ struct AuditEventRendering: Sendable {
 
     /// The lines that the next event completes.
     mutating func lines(_ event: AuditEvent) -> [String] {
+        guard self.format == .table else { return [self.line(event)] }
+        guard case .change(let row) = event, let change = row.segmentChange else {
+            return self.takeSegment() + self.lines(whole: event)
+        }
+        let earlier = self.segment.first?.segmentChange == change ? [] : self.takeSegment()
+        self.segment.append(row)
+        return earlier
+    }
+
+    private mutating func takeSegment() -> [String] {
+        let rows = self.segment.joiningSegments
+        self.segment = []
+        return rows.flatMap { self.lines(whole: .change($0)) }
+    }
+
+    private mutating func lines(whole event: AuditEvent) -> [String] {
         guard self.groups, case .change(let row) = event else { return [self.line(event)] }
         let earlier = self.parts.first?.changeSet == row.changeSet ? [] : self.rest()
         guard row.isPartOfSet else {
@@ -48,7 +66,7 @@ struct AuditEventRendering: Sendable {
     /// The lines of parts whose set's row was not selected.
     mutating func rest() -> [String] {
         let rendering = Self(format: self.format, in: self.zone)
-        return self.takeParts { rendering.line(.change($0)) }
+        return self.takeSegment() + self.takeParts { rendering.line(.change($0)) }
     }
 
     private mutating func takeParts(_ line: (AuditRow) -> String) -> [String] {

@@ -133,7 +133,8 @@ extension Turn {
 
     /// The rules of a draft were written without an approval.
     private func checkLiveRules(of id: FlagID, in answer: Answer) {
-        guard self.before.flag(id)?.isServing == false, var flag = self.after.flag(id),
+        guard self.before.flag(id)?.isServing == false, self.changed.contains(id),
+            var flag = self.after.flag(id),
             let rule = FlagGroups(flag).ownRules.first
         else { return }
         flag.targeting.rules = flag.rules(withOwn: [])

@@ -1,3 +1,5 @@
+internal import Advice
+internal import BanderaReleases
 internal import FlagStore
 internal import Flags
 
@@ -27,7 +29,7 @@ extension Turn {
             } else if let sent = self.journal.files.sent[id], sent.entry == entry,
                 self.redefined.contains(id)
             {
-                self.checkRepeated(id, from: old, to: new, sentIn: sent.id)
+                self.checkRepeated(id, from: old, to: new, entry, sentIn: sent.id)
             }
         }
     }
@@ -40,10 +42,10 @@ extension Turn {
         for (id, entry) in call.entries {
             guard let base = self.journal.files.bases[id] else { continue }
             guard base.entry.plans == entry.plans else {
-                let present = Set(self.after.flag(id)?.audience.plans ?? [])
+                let present = self.after.flag(id)?.mainPlans ?? []
                 let edited = entry.plans.symmetricDifference(base.entry.plans)
                 self.expect(
-                    new.compactMap { $0.plans(of: id) }.allSatisfy { plans in
+                    new.compactMap { $0.plans(of: id, in: self.before) }.allSatisfy { plans in
                         // No plans mean all of them.
                         [plans, present, entry.plans, base.entry.plans].contains([])
                             ? plans == entry.plans
@@ -56,10 +58,12 @@ extension Turn {
                 continue
             }
             for stored in old where self.after.changeSet(stored.set.id)?.state == .cancelled {
-                guard let plans = stored.plans(of: id) else { continue }
+                guard let plans = stored.plans(of: id, in: self.before) else { continue }
                 self.expect(
-                    new.contains { $0.set.at == stored.set.at && $0.plans(of: id) == plans }
-                        || self.after.flag(id).map { Set($0.audience.plans) } == plans
+                    new.contains {
+                        $0.set.at == stored.set.at && $0.plans(of: id, in: self.before) == plans
+                    }
+                        || self.after.flag(id)?.mainPlans == plans
                         || self.answer?.mentions("cannot be scheduled again") == true,
                     .source,
                     "the scheduled plans of \(id) were lost"
@@ -78,28 +82,43 @@ extension Turn {
     ) {
         let edited = entry.flagFields(differingFrom: base.entry)
         let proposed = base.proposed.filter { !self.before.hasRun($0.value) }.keys
-        let others = Set(new.definition.changes(since: old.definition).inOrder).subtracting(edited)
+        var others = Set(new.definition.changes(since: old.definition).inOrder).subtracting(edited)
             .subtracting(proposed)
+        // The rules that store groups follow the plans and the rollout.
+        if new.writtenRules == old.writtenRules,
+            !Set(edited + proposed).isDisjoint(with: [.plans, .rollout])
+        {
+            others.remove(.rules)
+        }
         self.expect(
             others.isEmpty,
             .source,
             "git did not change \(others.map(\.rawValue)) of \(id)"
         )
         let isScheduled = self.before.store.schedules(of: "acme").contains {
-            $0.plans(of: id) == entry.plans
+            $0.plans(of: id, in: self.before) == entry.plans
         }
         guard edited.contains(.plans), !isScheduled, !old.isArchived, old.release == nil else {
             return
         }
         guard !base.earlierPlans.contains(entry.plans) else {
             return self.expect(
-                !base.isPending || new.audience == old.audience
-                    || Set(old.audience.plans) == base.entry.plans,
+                !base.isPending || new.mainPlans == old.mainPlans
+                    || old.mainPlans == base.entry.plans,
                 .source,
                 "git reverted plans of \(id) that never took effect, and others were overwritten"
             )
         }
-        let (had, has) = (Set(old.audience.plans), Set(new.audience.plans))
+        guard !old.hasGroupRules else {
+            let isOwnGroup = base.earlierPlans.isEmpty && old.groupPlans.contains(base.entry.plans)
+            return self.expect(
+                new.groupPlans.contains(entry.plans)
+                    || !isOwnGroup && (entry.plans.isEmpty || new.definition != old.definition),
+                .source,
+                "git changed the plans of \(id), and no group has them"
+            )
+        }
+        let (had, has) = (old.mainPlans, new.mainPlans)
         // Some of git's edits still wait, so it has changed a plan for certain only if all its earlier files differ.
         let edits = (base.earlierPlans + [base.entry.plans]).map(entry.plans.symmetricDifference)
         let certain = edits.reduce(edits[0]) { $0.intersection($1) }
@@ -123,7 +142,13 @@ extension Turn {
     }
 
     /// Without a base, a file overwrites edits, but neither a rollback nor its own schedule.
-    private func checkRepeated(_ id: FlagID, from old: Flag?, to new: Flag, sentIn set: Revision?) {
+    private func checkRepeated(
+        _ id: FlagID,
+        from old: Flag?,
+        to new: Flag,
+        _ entry: Value,
+        sentIn set: Revision?
+    ) {
         let written = (old.map { new.changedFields(since: $0) } ?? [.archived]).filter(
             Flag.evaluatedFields.contains
         )
@@ -138,8 +163,10 @@ extension Turn {
             stored.set.state == .scheduled,
             let claim = Claims(of: stored.parts).objects[ChangedObject(.flag, id.key, in: id.name)]
         else { return }
+        // Merged with the plans of a colleague, the schedule does not lead to those of the file.
+        let isMerged = stored.plans(of: id, in: self.before).map { $0 != entry.plans } ?? false
         self.expect(
-            !written.contains(where: claim.fields.contains),
+            !written.contains { claim.fields.contains($0) && ($0 != .plans || !isMerged) },
             .earlyLaunch,
             "the scheduled change of \(id) was made now"
         )
@@ -148,15 +175,30 @@ extension Turn {
 
 extension StoredChangeSet {
     /// The plans that it gives a flag; `nil` if it leaves them.
-    fileprivate func plans(of id: FlagID) -> Set<String>? {
+    fileprivate func plans(of id: FlagID, in present: Observation) -> Set<String>? {
         let key = FlagKey(id.key)
-        return self.parts.compactMap { part -> [String]? in
+        return self.parts.compactMap { part -> Set<String>? in
             switch part.command {
-            case .updateFlag(id.environment, key, let patch): patch.plans
-            case .restoreFlag(id.environment, key, let flag, _): flag.audience.plans
-            case .createFlag(id.environment, let flag) where flag.key == key: flag.audience.plans
-            default: nil
+            case .updateFlag(id.environment, key, let patch):
+                guard var flag = present.flag(id),
+                    patch.rules?.contains(where: \.isGenerated) == true
+                else { return patch.plans.map(Set.init) }
+                patch.fill(&flag.definition)
+                return flag.mainPlans
+            case .restoreFlag(id.environment, key, let flag, _): return Set(flag.audience.plans)
+            case .createFlag(id.environment, let flag) where flag.key == key:
+                return Set(flag.audience.plans)
+            default: return nil
             }
-        }.last.map(Set.init)
+        }.last
+    }
+}
+
+extension Flag {
+    /// Its own rules, without those that are a group of plans at 100 %.
+    fileprivate var writtenRules: [Rule] {
+        FlagGroups(self).ownRules.filter {
+            $0.isNamed || $0.clauses.listedField != "plan" || self.share(of: $0.serve) < .all
+        }
     }
 }

@@ -1,3 +1,4 @@
+internal import BanderaReleases
 internal import FlagStore
 internal import Flags
 
@@ -15,7 +16,7 @@ struct FileJournal {
 
         /// Follows the plans from the last entry, `old`, to this one.
         mutating func notePlans(of id: FlagID, since old: Base?, _ turn: Turn) {
-            let present = turn.before.flag(id).map { Set($0.audience.plans) }
+            let present = turn.before.flag(id)?.mainPlans
             if let old, old.entry.plans == self.entry.plans {
                 (self.earlierPlans, self.isPending) = (old.earlierPlans, old.isPending)
             } else if turn.done == nil, let last = old?.entry.plans ?? present {
@@ -71,7 +72,7 @@ struct FileJournal {
             }
             // A scheduled creation takes the edits.
             let isAmended =
-                turn.after.flag(id) == nil
+                turn.after.flag(id)?.isArchived != false
                 && turn.after.store.schedules(of: "acme").contains {
                     $0.set.id > turn.before.store.applied && $0.set.flags.contains(id.key)
                 }
@@ -109,6 +110,24 @@ extension Value {
     func flagFields(differingFrom other: Value) -> [Flag.Field] {
         Flag.Field.inOrder.filter { self[$0.rawValue] != other[$0.rawValue] }
     }
+}
+
+extension Flag {
+    /// The plans of each group and of each rule that gives it, whether its audience or its rules store them.
+    var groupPlans: [Set<String>] {
+        let groups = FlagGroups(self)
+        let rules = groups.ownRules.filter {
+            self.share(of: $0.serve) > .none && $0.clauses.listedField == "plan"
+        }
+        return (groups.groups.map(\.condition) + rules.map { self.audience.clauses + $0.clauses })
+            .map {
+                let lists = $0.filter { $0.listedField == "plan" }.map { Set($0.texts) }
+                return lists.dropFirst().reduce(lists.first ?? []) { $0.intersection($1) }
+            }
+    }
+
+    /// Those of the group that has its rollout.
+    var mainPlans: Set<String> { self.groupPlans[0] }
 }
 
 extension Call {

@@ -134,9 +134,11 @@ struct Answer {
     /// The commands in its warnings or its refusal, without `bandera`.
     var suggestions: [String] {
         (self.body["warnings"].items + [self.body["detail"]]).flatMap { message in
-            message.text.split(separator: "bandera ").dropFirst().map {
-                String($0.prefix { !"');\n".contains($0) })
-            }
+            // A command that is to be scheduled cannot be pasted.
+            message.text.replacing("schedule 'bandera", with: "").split(separator: "bandera ")
+                .dropFirst().map {
+                    String($0.prefix { !"');\n".contains($0) })
+                }
         }
     }
 

@@ -1,4 +1,5 @@
 internal import BanderaClientProtocol
+internal import Declarative
 internal import FlagStore
 internal import Flags
 
@@ -64,7 +65,7 @@ struct AuditRows {
     /// The actions of rows that are ordered from the newest.
     static func groups(of rows: [AuditRow], nestsParts: Bool) -> [Group] {
         var groups: [Group] = []
-        for row in rows {
+        for row in rows.joiningSegments {
             // One command can record the same action for a flag and for its release.
             let isRepeated =
                 row.kind == "release"

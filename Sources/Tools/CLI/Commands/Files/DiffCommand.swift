@@ -37,7 +37,7 @@ struct DiffCommand: AsyncParsableCommand {
                 throw request.failure(error)
             }
             if let answer {
-                session.announce(answer.warnings, about: answer.subject)
+                session.announce(answer.warnings + answer.effects.losses, about: answer.subject)
                 return self.result(
                     answer.steps,
                     in: answer.subject,
@@ -46,9 +46,8 @@ struct DiffCommand: AsyncParsableCommand {
                 )
             }
             let plan = try await session.plan(request).plan
-            plan.forecast.forEach(StandardStreams.warnOnce)
-            let effects =
-                self.markdown ? plan.current.effects(of: plan.steps, now: SystemClock.now) : []
+            let effects = plan.current.effects(of: plan.steps, now: SystemClock.now)
+            (plan.forecast + effects.losses).forEach(StandardStreams.warnOnce)
             return self.result(
                 plan.steps,
                 in: plan.files.merged.subject,

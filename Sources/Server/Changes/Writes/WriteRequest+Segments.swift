@@ -1,0 +1,67 @@
+internal import BanderaClientProtocol
+internal import BanderaWire
+internal import FlagStore
+internal import Flags
+internal import Service
+
+/// A write of a segment is one of the whole list, however many segments store that.
+extension WriteRequest {
+    /// Whether it puts or removes a segment that has or needs parts.
+    func isOfLongList(in store: FlagStore) -> Bool {
+        switch self.command {
+        case .putSegment(_, let segment) where !segment.needsNoParts: return true
+        case .putSegment, .removeSegment:
+            guard let place = self.part.place else { return false }
+            let lookup = { store.segment(place, $0) }
+            return lookup(self.part.object.subject)?.definition.parts(lookup).isEmpty == false
+        default: return false
+        }
+    }
+
+    /// The writes that store its list; `nil` if it does that alone.
+    func divided(in context: PlanningContext) throws(Status) -> [WriteRequest]? {
+        guard let place = self.part.place, self.isOfLongList(in: context.store),
+            context.caller.authority.permits(.readFlags, in: place)
+        else { return nil }
+        let (key, lookup) = (self.part.object.subject, { context.store.segment(place, $0) })
+        var (wanted, replaced) = (self.command, lookup(key)?.joined(lookup))
+        // A read over HTTP has the rule of the parts in place of the IDs, which then stay as they are.
+        if case .putSegment(_, let segment) = wanted, segment.namesParts, let known = lookup(key) {
+            let parts = known.definition.parts(lookup).map(\.definition)
+            (wanted, replaced) = (.putSegment(place, segment.joined(with: parts)), known)
+        }
+        try ChangeTerms(basedOn: self.basedOn).checkBasis(
+            of: Phrase.segment(key),
+            changedAt: replaced?.revision,
+            by: replaced?.updatedBy ?? ""
+        )
+        let parts: [ChangePart]
+        do {
+            parts = try ChangePart(wanted, basedOn: lookup(key)?.revision).divided(lookup)
+        } catch {
+            throw .invalid(error.phrase)
+        }
+        let isAlone =
+            parts.isEmpty ? wanted != self.command : parts.map(\.command) == [self.command]
+        return isAlone ? nil : parts.map(WriteRequest.init)
+    }
+}
+
+extension [WriteRequest] {
+    /// The writes with those that store each long list, unless the caller has written its parts.
+    func dividingLists(in context: PlanningContext) throws(Status) -> [WriteRequest] {
+        let objects = Set(self.lazy.map(\.part.object).filter { $0.kind == .segment })
+        guard !objects.isEmpty else { return self }
+        var writes: [WriteRequest] = []
+        for write in self {
+            let object = write.part.object
+            let isWhole =
+                object.kind == .segment && write.isOfLongList(in: context.store)
+                && !SegmentDefinition(key: object.subject).partKeys.contains {
+                    objects.contains(ChangedObject(.segment, $0, in: object.environment))
+                }
+            writes += try (isWhole ? write.divided(in: context) : nil) ?? [write]
+        }
+        return writes
+    }
+}
