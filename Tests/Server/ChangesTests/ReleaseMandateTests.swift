@@ -140,7 +140,7 @@ struct ReleaseMandateTests {
         let id = try team.ana.run("release start pay --steps 10%:1h,100%")["revision"]
         #expect(try team.rollout(afterHours: 2) == 100)
         let advice = try #require(
-            team.warnings("undo \(id)").firstMatch(of: /back to revision (\d+)/)
+            team.ana.refusal("undo \(id)").firstMatch(of: /back to revision (\d+)/)
         )
         try team.ana.run("flag rollback pay --to \(advice.1)")
         #expect(try team.rollout() == 10)

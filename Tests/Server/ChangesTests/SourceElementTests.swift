@@ -19,6 +19,7 @@ struct SourceElementTests {
         rules: String = "'plan in A'",
         members: String = "u1, u2",
         more: String = "",
+        field: String = "",
         _ options: String = ""
     ) throws -> JSON {
         let file = """
@@ -30,6 +31,7 @@ struct SourceElementTests {
                 rollout_percentage: 0
                 targets: [{variation: 'on', values: [\(testers)]}\(more)]
                 rules: ['segment beta', \(rules)]
+                \(field)
             """
         return try self.git.command("apply -f - --source git \(options) -o json", input: file)
             .json
@@ -75,6 +77,17 @@ struct SourceElementTests {
         #expect(try self.served("u --plan C", "u --plan D") == [true, false])
         try commit("")
         #expect(try self.served("u --plan E") == [true])
+    }
+
+    @Test(arguments: [("qa1", "'plan in A'"), ("qa1, qa2", "'plan in A'"), ("qa1", "'plan in B'")])
+    func aCompanyBehindAnExceptionOutlastsACommit(testers: String, rules: String) throws {
+        try self.commit()
+        try self.admin.run("flag off pay --role GUEST")
+        try self.admin.run("flag on pay --company bank")
+        try self.commit(testers: testers, rules: rules, field: "description: Pay")
+        #expect(
+            try self.served("u --company bank", "u --company bank --role GUEST") == [true, false]
+        )
     }
 
     @Test func aNewStopBehindTheOverrideOfAColleagueIsNamed() throws {

@@ -277,13 +277,15 @@ struct Undoing {
         if let id = later.release,
             self.context.store.release(id, of: self.organization)?.step ?? 0 > 0
         {
-            // A first step that kept the share leaves nothing else to conflict with.
-            if earlier.definition == later.definition {
-                try change.checkUnchanged([Flag.Field.rollout.rawValue])
-            }
-            self.warnings.append(
-                .laterStepsStay(change.object.phrase, change.revisions.lowerBound.rawValue - 1)
+            let note = Phrase.laterStepsStay(
+                change.object.phrase,
+                change.revisions.lowerBound.rawValue - 1
             )
+            // A first step that kept the share leaves nothing to undo.
+            guard earlier.definition != later.definition else {
+                throw Status(Refusal(code: .illegalTransition, message: .nothingUndone(note)))
+            }
+            self.warnings.append(note)
         }
         if earlier.release != nil { self.warnings.append(.releaseStaysEnded(change.object.phrase)) }
     }

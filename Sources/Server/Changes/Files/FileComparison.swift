@@ -38,8 +38,8 @@ struct FileComparison: Sendable {
         self.plan = try Status.declaring { () throws(FileFailure) in
             let plan = try all.plan.keeping([all.owner: drift], merged: merged) { step, flag in
                 let object = step.change.object
-                let unchanged = (causes[object] ?? [:]).filter { $0.value == .unchanged }
-                let kept = FieldSet(unchanged.keys.compactMap(ObjectFields.field))
+                let left = (causes[object] ?? [:]).filter { $0.value != .merged }
+                let kept = FieldSet(left.keys.compactMap(ObjectFields.field))
                 let lists =
                     merged[object] == nil
                     ? protected.amend(&flag, of: object, kept: kept)

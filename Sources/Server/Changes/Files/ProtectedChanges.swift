@@ -123,7 +123,7 @@ private struct Search {
             var stated = document == .null ? [ObjectFields.existence] : names ?? Array(self.open)
             // An audience that moves to the rules is not emptied.
             if case .updateFlag(_, _, let patch) = command, patch.storesGroups {
-                stated.removeAll(where: ObjectFields.audienceNames.contains)
+                stated.removeAll { ObjectFields.audienceNames.contains($0) && later[$0] == nil }
             }
             for name in stated where self.open.contains(name) && later[name] == self.wanted[name] {
                 self.decide(name, .scheduled(set))

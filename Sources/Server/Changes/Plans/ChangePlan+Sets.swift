@@ -111,6 +111,10 @@ extension ChangePlan {
         if let at, let expiry = context.caller.expiresAt, expiry <= at, !context.caller.isMember {
             self.warn([.tokenExpiresFirst(context.scheduledTime(expiry, of: organization))])
         }
+        if !draft.reminders.isEmpty {
+            let ended = Set(context.store.conflicts(in: organization, with: self.effects).map(\.id))
+            self.warn(draft.reminders.filter { !ended.contains($0.set) }.map(\.warning))
+        }
         self.conclude(
             draft.writes.map(\.part),
             leaving: run.store,
@@ -119,10 +123,6 @@ extension ChangePlan {
             flagsMax: draft.source == FilePlan.source ? .max : ChangeImpact.flagsMax,
             in: context
         )
-        if !draft.reminders.isEmpty {
-            let ended = Set(context.store.conflicts(in: organization, with: self.effects).map(\.id))
-            self.warn(draft.reminders.filter { !ended.contains($0.set) }.map(\.warning))
-        }
         if terms.isProposal { self.checkApprovers(in: context) }
     }
 

@@ -274,7 +274,9 @@ extension ChangePlan {
         let ended = asked.compactMap { others.changeSet(endedBy: $0.command) }.flatMap {
             $0.parts.prefix(ChangeImpact.flagsMax)
         }
-        let objects = effects.changedObjects + (ended + (self.at == nil ? [] : asked)).map(\.object)
+        let objects =
+            effects.changedObjects + ended.map(\.object)
+            + (self.at == nil ? [] : asked.flatMap(\.objectsRead))
         self.conflicts += next.laterResultWarnings(
             about: objects,
             in: organization,

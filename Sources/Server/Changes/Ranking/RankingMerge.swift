@@ -13,6 +13,8 @@ struct RankingMerge {
     var kept: FieldSet<Flag.Field> = []
     /// The fields that were included by name, whose exceptions end.
     var included: FieldSet<Flag.Field> = []
+    /// Whether the lists that the target stores as rules stay, whichever field they belong to.
+    var keepsMovedLists = false
     /// Whether the overrides were excluded by name, so that they yield to nothing.
     var freezesOverrides = false
 
@@ -32,7 +34,7 @@ struct RankingMerge {
         let mixed = ranking.rows.flatMap(self.parts)
         // A list that is stored as a rule goes with its own field.
         var rows = mixed.filter {
-            !$0.isMoved
+            !$0.isMoved || self.keepsMovedLists && self.targetRanks[$0] != nil
                 || (self.kept.contains($0.part) ? self.targetRanks : self.sourceRanks)[$0] != nil
         }
         let present = Ranks(rows.filter { $0.form != .copy })
@@ -91,7 +93,7 @@ struct RankingMerge {
     /// Whether the result needs a row of the target, whichever flag its rules are from.
     func stays(_ row: RankedRow) -> Bool {
         row.turnsOff && !self.included.contains(row.part)
-            || row.isMoved && self.kept.contains(row.part)
+            || row.isMoved && (self.keepsMovedLists || self.kept.contains(row.part))
     }
 
     /// Takes the flag from the IDs that stay off, and ends the overrides whose target has ended or is now off.

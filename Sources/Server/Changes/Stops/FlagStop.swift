@@ -83,7 +83,8 @@ extension FlagDefinition {
         let ended = Set(present.stops.keys).subtracting(staying)
             .subtracting(Flag(unstored: self).stops.keys)
         var merge = RankingMerge(from: source, to: present.without(ended))
-        merge.kept = kept
+        // A source that had edited such a list would have been merged with it.
+        (merge.kept, merge.keepsMovedLists) = (kept, kept.contains(.rules))
         _ = merge.apply(to: &self)
     }
 }

@@ -46,8 +46,13 @@ struct ObjectMerge {
     ) {
         (self.object, self.file, self.base, self.change) = (object, file, base, change)
         self.overwrites = request.overwrites
-        self.live = ObjectFields(change?.before ?? .null)
-        self.wanted = ObjectFields(change?.after ?? .null)
+        // Files without an audience do not differ from a flag whose rules store their last one.
+        let endsAudience =
+            change == nil && flag?.hasGroupRules == true && !file.values.isEmpty
+            && ObjectFields.audienceNames.contains { base?.matches($0, in: file) == false }
+        let unchanged = endsAudience ? flag?.definition.document : nil
+        self.live = ObjectFields(change?.before ?? unchanged ?? .null)
+        self.wanted = ObjectFields(change?.after ?? unchanged ?? .null)
         self.record = SourceRecord(source: request.sourceName, file, after: base)
         // If its pruning is rejected and the object returns to the files, its fields have not changed.
         if file.values.isEmpty, let base {

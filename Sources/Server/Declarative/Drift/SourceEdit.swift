@@ -28,14 +28,15 @@ struct SourceEdit: Sendable {
             var fields = document.fields
             for (name, change) in self.lists where isStated(name) {
                 let stated = document[name].arrayItems ?? []
+                var (list, loses) = change.carried(into: stated)
                 // An empty audience means everybody, so the files' edit replaces the schedule's.
-                let isWhole =
-                    ObjectFields.audienceNames.contains(name)
-                    && !self.base.matches(name, in: self.file)
-                    && ([stated, change.file, change.before].contains([])
-                        || change.last.text.isEmpty)
-                let (list, loses) =
-                    isWhole ? (change.after, true) : change.carried(into: stated)
+                if ObjectFields.audienceNames.contains(name),
+                    !self.base.matches(name, in: self.file),
+                    [stated, list, change.file, change.before].contains([])
+                        || change.last.text.isEmpty
+                {
+                    (list, loses) = (change.after, true)
+                }
                 (fields[name], isOverruled) = (.array(list), isOverruled || loses)
                 guard list == change.after, let field = Flag.Field(rawValue: name) else { continue }
                 settled.insert(field)

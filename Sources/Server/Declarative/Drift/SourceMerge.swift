@@ -194,7 +194,8 @@ package struct SourceMerge: Sendable {
     ) {
         let id = SourceRecord.name(of: object)
         let base = self.own(id)
-        let place = change.flatMap { try? EnvironmentID(parsing: $0.environment) }
+        // The files of a source are about one organization.
+        let place = self.current.flags.keys.first { $0.environment == object.environment }
         let flags = object.kind == .flag ? place.flatMap { self.current.flags[$0] } : nil
         let merge = ObjectMerge(
             object,
