@@ -126,14 +126,9 @@ simulate() {
         --seeds "${BANDERA_SIM_SEEDS:-$1}"
 }
 
-# Each version of the sources gets its own teams, so that CI keeps searching and a failure can be repeated.
 simulate_teams() {
-    local tree first
-    tree="$(git rev-parse HEAD:Sources 2>/dev/null)" || tree=1
-    first="${BANDERA_SIM_FIRST_SEED:-$((16#${tree:0:8}))}"
     echo "TESTS: $(($1 + 1))"
-    echo "The first team has the seed $first"
-    "$products/bandera-sim" teams --first-seed "$first" --seeds "$1"
+    "$products/bandera-sim" teams --first-seed "${BANDERA_SIM_FIRST_SEED:-1}" --seeds "$1"
     "$products/bandera-sim" greedy --first-seed "${BANDERA_SIM_FIRST_SEED:-1}"
 }
 

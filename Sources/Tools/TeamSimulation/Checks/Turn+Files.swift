@@ -42,6 +42,10 @@ extension Turn {
         for (id, entry) in call.entries {
             guard let base = self.journal.files.bases[id] else { continue }
             guard base.entry.plans == entry.plans else {
+                // An audience before groups is not the list of any of them.
+                if let flag = self.before.flag(id), flag.hasGroupRules, !flag.audience.isEverybody {
+                    continue
+                }
                 let present = self.after.flag(id)?.mainPlans ?? []
                 let edited = entry.plans.symmetricDifference(base.entry.plans)
                 self.expect(
@@ -88,7 +92,7 @@ extension Turn {
         if new.writtenRules == old.writtenRules,
             !Set(edited + proposed).isDisjoint(with: [.plans, .rollout])
         {
-            others.remove(.rules)
+            others.subtract(old.hasGroupRules ? [.rules, .rollout] : [.rules])
         }
         self.expect(
             others.isEmpty,

@@ -19,8 +19,8 @@ struct FileJournal {
             let present = turn.before.flag(id)?.mainPlans
             if let old, old.entry.plans == self.entry.plans {
                 (self.earlierPlans, self.isPending) = (old.earlierPlans, old.isPending)
-            } else if turn.done == nil, let last = old?.entry.plans ?? present {
-                self.earlierPlans = (old?.earlierPlans ?? []) + [last]
+            } else if turn.done == nil {
+                self.earlierPlans = (old?.earlierPlans ?? []) + [old?.entry.plans ?? present ?? []]
                 self.isPending =
                     self.earlierPlans.count == 1 && turn.answer?.body["drift"].items == []
                     && turn.answer?.body["state"] != "unchanged"

@@ -134,8 +134,11 @@ struct Answer {
     /// The commands in its warnings or its refusal, without `bandera`.
     var suggestions: [String] {
         (self.body["warnings"].items + [self.body["detail"]]).flatMap { message in
-            // A command that is to be scheduled cannot be pasted.
-            message.text.replacing("schedule 'bandera", with: "").split(separator: "bandera ")
+            // Neither an example can be pasted, nor a command that is to be scheduled.
+            message.text.replacing("as in 'bandera", with: "").replacing(
+                "schedule 'bandera",
+                with: ""
+            ).split(separator: "bandera ")
                 .dropFirst().map {
                     String($0.prefix { !"');\n".contains($0) })
                 }
