@@ -28,9 +28,7 @@ struct ReleaseTeam {
     func rollout(afterHours hours: Int = 0) throws -> JSON {
         let cluster = self.admin.cluster
         cluster.skip(.seconds(hours * 3_600))
-        try cluster.wait(for: "the work that is due") {
-            try cluster.store().due(now: cluster.now, limit: 1).isEmpty
-        }
+        try cluster.settle()
         return try self.admin.flag("pay")["rollout_percentage"]
     }
 

@@ -13,6 +13,37 @@ extension SwitchTests {
         #expect(summary.hasSuffix("(was: 20 % of users where plan in PREMIUM)"))
     }
 
+    @Test(arguments: ["off", "on"])
+    func aNamedUserIsToldOfTheLockOfACompany(verb: String) throws {
+        try self.run("on dark 50%")
+        try self.admin.run(
+            "flag override set dark \(verb == "on" ? "off" : "on") --for company=globex --locked"
+        )
+        #expect(
+            try self.admin.command("flag \(verb) dark --user u").error.contains(
+                "is locked for company Globex"
+            )
+        )
+    }
+
+    @Test func anExceptionNamesTheRuleThatItReplaces() throws {
+        try self.admin.run("flag update dark --add-rule", "mx: region in MX")
+        try self.run("on dark")
+        #expect(
+            try self.admin.command("flag off dark --region MX").error.contains(
+                "deletes the rule mx"
+            )
+        )
+    }
+
+    @Test func aSecondGroupIsToldThatWeightsDoNotDivideIt() throws {
+        try self.admin.run("flag create ab --values old,new --weight old=50 --weight new=50")
+        #expect(try !self.admin.command("flag on ab --plan PREMIUM").error.contains("weights"))
+        #expect(
+            try self.admin.command("flag on ab --region MX").error.contains("this group gets new")
+        )
+    }
+
     @Test func aShareThatCutsAPilotNamesTheOptionForAllUsers() throws {
         try self.run("on dark --plan PREMIUM")
         #expect(try self.admin.command("flag on dark 10%").error.contains("--everybody"))

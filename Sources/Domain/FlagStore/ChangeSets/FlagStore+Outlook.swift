@@ -165,8 +165,8 @@ extension FlagStore {
         let organization = earlier.set.organization
         guard earlier.set.at != nil else { return [] }
         let own = self.changeSets.claims[organization]?[earlier.set.id] ?? Claims(of: earlier.parts)
-        let joined = { (claims: Claims) in self.rules.mergesWaitingChanges ? claims.joined : claims
-        }
+        let joins = self.rules.mergesWaitingChanges
+        let joined = { (claims: Claims) in joins ? claims.joined : claims }
         let whole = joined(own)
         return self.schedules(of: organization).compactMap { later in
             // Plans leave out a set from the moment of its conflict.

@@ -225,6 +225,8 @@ extension FlagStore {
             else { return false }
             let room = max(0, ChangeSetLimits.forecastPartsMax - objects.count)
             objects.formUnion(stored.parts.prefix(room).flatMap(\.objectsRead))
+            // Their settings decide whether it needs an approval.
+            objects.formUnion(stored.set.environments.map { ChangedObject(.environment, $0) })
             return true
         }.reversed().map(\.set.id)
     }

@@ -103,9 +103,10 @@ extension SwitchFlagRequest: ChangeSetRequest {
         if self.isOn, flag.isServing, !self.isExclusive {
             draft.warnings += wording.warnings(about: switches, results, leaving: wanted)
         }
+        draft.warnings += wording.warnings(aboutLimitsOf: switches, results, in: wanted)
         if isAlone { draft.warnings += wording.warnings(aboutGroupsLostIn: wanted) }
         if !self.isOn, self.namesUsers {
-            draft.warnings += wording.warnings(aboutOverridesLostIn: wanted)
+            draft.warnings += wording.warnings(aboutRowsLostIn: wanted)
             if !self.terms.isLater {
                 draft.reminders = wording.warnings(
                     aboutRepeated: switches,

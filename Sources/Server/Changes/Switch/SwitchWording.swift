@@ -123,15 +123,47 @@ struct SwitchWording {
         }
     }
 
-    /// The warning about overrides that an exception replaces, because its removal does not bring them back.
-    func warnings(aboutOverridesLostIn wanted: Flag) -> [Phrase] {
+    /// The warnings about the overrides and named rules that an exception replaces, because its removal does not bring them back.
+    func warnings(aboutRowsLostIn wanted: Flag) -> [Phrase] {
         let kept = Set(wanted.allOverrides.map { [$0.level.attribute, $0.subject, $0.variation] })
         let lost = FlagRanking(self.flag).rows.filter { $0.part == .overrides && $0.share > .none }
             .map { row in
                 row.keeping { !kept.contains([row.field ?? "", $0, row.variation ?? ""]) }
             }.filter { !$0.ids.isEmpty }
-        return lost.isEmpty
-            ? [] : [.replacesOverride(wanted.key, self.list(lost.recipientRows(of: self.flag)))]
+        let ids = Set(wanted.targeting.rules.map(\.id))
+        let rules = FlagGroups(self.flag).ownRules.filter {
+            $0.isNamed && !$0.isMovedList && !ids.contains($0.id)
+        }
+        return rules.map { .replacesRule(wanted.key, $0.id) }
+            + (lost.isEmpty
+                ? []
+                : [.replacesOverride(wanted.key, self.list(lost.recipientRows(of: self.flag)))])
+    }
+
+    /// The warnings about named users whom a lock can hold, and about a group that the weights do not divide.
+    func warnings(
+        aboutLimitsOf switches: [FlagSwitch],
+        _ results: [FlagSwitch.Result],
+        in wanted: Flag
+    ) -> [Phrase] {
+        var warnings: [Phrase] = []
+        let locks = zip(switches, results).filter { $0.0.listedLevel == .user }.flatMap(\.1.staying)
+            .filter { $0.origin == .lock }
+        if !locks.isEmpty { warnings.append(.lockHoldsUsers(wanted.key, self.list(locks))) }
+        if wanted.isDivided, let last = switches.last, last.isOn, last.listedLevel == nil,
+            !last.isRollout,
+            case let main = FlagGroups(wanted).groups[0],
+            !last.group.condition.implies(main.condition)
+        {
+            warnings.append(
+                .groupIsNotDivided(
+                    wanted.key,
+                    self.list([RecipientRow(main, .rollout)]),
+                    wanted.onVariation
+                )
+            )
+        }
+        return warnings
     }
 
     /// The warning about the shares that a flag had while it was off, and that naming users ends.

@@ -62,6 +62,21 @@ extension Phrase {
         en: "this deletes the override of flag {0} for {1}; an undo brings it back",
         es: "esto elimina el override del flag {0} para {1}; vuelve si deshaces el cambio"
     )
+    static let replacesRule = Phrase(
+        en: "this deletes the rule {1} of flag {0}; an undo brings it back",
+        es: "esto elimina la regla {1} del flag {0}; vuelve si deshaces el cambio"
+    )
+    static let lockHoldsUsers = Phrase(
+        en: "flag {0} is locked for {1}: if the named users belong to it, they keep that value",
+        es:
+            "el flag {0} está bloqueado para {1}: si los usuarios indicados pertenecen a ella, conservan ese valor"
+    )
+    static let groupIsNotDivided = Phrase(
+        en:
+            "the weights of flag {0} divide only {1}, and this group gets {2}; to divide both, put them into one segment",
+        es:
+            "los pesos del flag {0} solo reparten {1}, y este grupo recibe {2}; para repartir ambos, ponlos en un segmento"
+    )
     static let lacksException = Phrase(
         en: "{0} has no exception for {1} in {2}",
         es: "{0} no tiene una excepción para {1} en {2}"
@@ -156,9 +171,9 @@ extension Phrase {
     )
     package static let onForWhom = Phrase(
         en:
-            "the earlier users of flag {0} cannot be brought back: say who gets it, as in 'bandera flag on {1} 100% -e {2}'",
+            "the earlier users of flag {0} cannot be brought back: say who gets it, or give it to all, as in 'bandera flag on {1} 100% -e {2}'",
         es:
-            "no se pueden recuperar los usuarios anteriores del flag {0}: indica quién lo recibe, como en 'bandera flag on {1} 100% -e {2}'"
+            "no se pueden recuperar los usuarios anteriores del flag {0}: indica quién lo recibe, o dáselo a todos, como en 'bandera flag on {1} 100% -e {2}'"
     )
     package static let alsoForOthers = Phrase(
         en:

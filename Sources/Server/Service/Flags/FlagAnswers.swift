@@ -74,10 +74,9 @@ extension SegmentsRequest: ServedRequest {
             let segments =
                 self.key.isEmpty
                 ? view.segments(after: self.after.isEmpty ? nil : self.after)
-                : view.compiledSegment(self.key).map { [$0.segment] } ?? []
+                : view.segment(stampedAsWhole: self.key).map { [$0] } ?? []
             let search = TextSearch(self.search)
             let found = segments.lazy.filter { search.matches([$0.key, $0.definition.name]) }
-                .map(view.stampedAsWhole)
             let page = AnswerPage(found, limit: self.limit, bytesMax: bytesMax) {
                 SegmentsResponse(revision: revision, segments: [$0])
             }
@@ -92,8 +91,10 @@ extension SegmentsRequest: ServedRequest {
 
 extension EnvironmentView {
     /// A stored segment with the last change of its parts, so that its revision is a basis for edits of its list.
-    fileprivate func stampedAsWhole(_ stored: Segment) -> Segment {
-        var segment = stored.joined { self.compiledSegment($0)?.segment }
+    fileprivate func segment(stampedAsWhole key: String) -> Segment? {
+        let lookup = { self.compiledSegment($0)?.segment }
+        guard let stored = lookup(key) else { return nil }
+        var segment = stored.joined(lookup)
         segment.definition = stored.definition
         return segment
     }
