@@ -156,6 +156,15 @@ struct MergeTests {
         #expect(try self.served(["--user u1", "--company a"]) == [true, true])
     }
 
+    @Test func anAdditionThatConflictsWithAnEarlierScheduleBringsNoIDBack() throws {
+        let id = try self.admin.run("segment add beta u2 --at 2h")["id"]
+        let warnings = try self.admin.command("segment add beta u2 --only --at 1h --yes").error
+        #expect(warnings.contains("this stops change set \(id)"))
+        self.admin.cluster.skip(.seconds(2 * 3_601))
+        try self.admin.cluster.settle()
+        #expect(try self.served(["--user u1", "--user u2"]) == [false, true])
+    }
+
     @Test func aCancelledEditOfAListDoesNotComeWithALaterOne() throws {
         let id = try self.admin.run("segment add beta u2 --at 1h")["id"]
         #expect(

@@ -12,6 +12,10 @@ extension FlagStore {
         guard self.movesGroups else { return nil }
         let changes = effects.compactMap(Alteration.init)
         if let conflict = self.conflict(of: stored, passing: changes) { return conflict }
+        if stored.set.source == ChangeSet.listSource {
+            let lists = Claims(of: stored.parts).joined.objects
+            return changes.lazy.map(\.joined).first { lists[$0.object] != nil }?.conflict
+        }
         guard stored.set.isSwitch else { return nil }
         let claims = Claims(of: stored.parts)
         return changes.lazy.compactMap { change in
