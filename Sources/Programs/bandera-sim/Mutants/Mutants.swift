@@ -20,8 +20,10 @@ extension BanderaSim {
         @Flag(help: "Also run the mutants that the simulator is known to miss.")
         var all = false
 
-        @Option(help: "How many seeds each one gets, from 1 on.")
-        var seeds: UInt64 = 1_000
+        @Option(
+            help: "How many seeds each one gets, from 1 on. (default: 1000 clusters or 100 teams)"
+        )
+        var seeds: UInt64?
 
         @Option(help: "At most so many seconds for each mutant.")
         var secondsMax: Double = 900
@@ -42,7 +44,7 @@ extension BanderaSim {
             for name in self.only where MutantTable.named(name) == nil {
                 throw ValidationError("there is no mutant \(name): see --list")
             }
-            guard self.seeds > 0 else { throw ValidationError("--seeds must be at least 1") }
+            guard self.seeds != 0 else { throw ValidationError("--seeds must be at least 1") }
         }
 
         func run() throws {
@@ -67,7 +69,7 @@ extension BanderaSim {
                     mutant.name,
                     checks: mutant.check.map { [$0] } ?? [],
                     of: copy,
-                    seeds: self.seeds,
+                    seeds: self.seeds(ofTeams: mutant.check != nil),
                     secondsMax: self.secondsMax
                 )
                 report.add(mutant, trial.result)
@@ -82,7 +84,7 @@ extension BanderaSim {
                 nil,
                 checks: checks,
                 of: copy,
-                seeds: self.seeds,
+                seeds: self.seeds(ofTeams: !checks.isEmpty),
                 secondsMax: self.secondsMax
             )
             switch trial.result {
@@ -93,6 +95,10 @@ extension BanderaSim {
                 complain("without a mutant, seed \(seed) fails: \(cause)")
                 throw ExitCode.failure
             }
+        }
+
+        private func seeds(ofTeams areTeams: Bool) -> UInt64 {
+            self.seeds ?? (areTeams ? 100 : 1_000)
         }
 
         private func root() throws -> String {
