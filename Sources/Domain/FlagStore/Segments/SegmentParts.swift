@@ -35,7 +35,7 @@ extension SegmentDefinition {
     }
 
     /// The key of the segment that would have a part with this key; `nil` if none would.
-    static func wholeKey(ofPart key: String) -> String? {
+    package static func wholeKey(ofPart key: String) -> String? {
         guard key.dropLast(2).hasSuffix(".part-") else { return nil }
         let whole = SegmentDefinition(key: String(key.dropLast(".part-01".count)))
         return whole.partKeys.contains(key) ? whole.key : nil

@@ -122,7 +122,7 @@ private struct Search {
             // A removal says nothing about fields.
             var stated = document == .null ? [ObjectFields.existence] : names ?? Array(self.open)
             // An audience that moves to the rules is not emptied.
-            if case .updateFlag(_, _, let patch) = command, patch.storesGroups {
+            if case .updateFlag(_, _, let patch) = command, patch.hasGroupRules {
                 stated.removeAll { ObjectFields.audienceNames.contains($0) && later[$0] == nil }
             }
             for name in stated where self.open.contains(name) && later[name] == self.wanted[name] {

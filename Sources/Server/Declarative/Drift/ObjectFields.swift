@@ -126,7 +126,7 @@ extension ObjectFields {
 
 extension FlagPatch {
     /// Whether its rules store groups, or the condition of the rollout.
-    package var storesGroups: Bool { self.rules?.contains(where: \.isGenerated) == true }
+    package var hasGroupRules: Bool { self.rules?.contains(where: \.isGenerated) == true }
 }
 
 extension Command {

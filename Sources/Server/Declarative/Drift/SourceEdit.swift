@@ -49,7 +49,7 @@ struct SourceEdit: Sendable {
             return (.putSegment(place, segment), isOverruled)
         case .updateFlag(let place, let key, var old):
             // Its rules store the audience of earlier files as a group.
-            if old.storesGroups || self.hasGroups && old.rules != nil,
+            if old.hasGroupRules || self.hasGroups && old.rules != nil,
                 ObjectFields.audienceNames.contains(where: { !self.base.matches($0, in: self.file) }
                 )
             {

@@ -3,22 +3,30 @@ internal import FlagStore
 internal import Flags
 
 extension AuditRow {
+    /// One change of one segment, which can have a row for each of its parts.
+    package struct SegmentChange: Hashable {
+        fileprivate let revision: Revision
+        fileprivate let environment: String
+        fileprivate let key: String
+    }
+
     /// Its subject, with a segment in place of the part that stores some of its IDs.
     package var wholeSubject: String {
         guard self.kind == ChangedObject.Kind.segment.rawValue,
-            self.subject.dropLast(2).hasSuffix(".part-"),
+            SegmentDefinition.wholeKey(ofPart: self.subject) != nil,
             let document = try? JSONReader.value(self.after.isEmpty ? self.before : self.after)
         else { return self.subject }
         return SegmentDefinition.wholeKey(of: self.subject, in: document)
     }
 
-    /// Equal for the rows in which one change set has stored one segment; `nil` for other objects.
-    package var segmentChange: [String]? {
+    /// `nil` for other objects than segments.
+    package var segmentChange: SegmentChange? {
         guard self.kind == ChangedObject.Kind.segment.rawValue else { return nil }
-        return [
-            "\(self.changeSet == .zero ? self.revision : self.changeSet)", self.environment,
-            self.wholeSubject,
-        ]
+        return SegmentChange(
+            revision: self.changeSet == .zero ? self.revision : self.changeSet,
+            environment: self.environment,
+            key: self.wholeSubject
+        )
     }
 }
 
@@ -30,7 +38,7 @@ extension [AuditRow] {
         return self.indices.flatMap { index -> [AuditRow] in
             guard let change = changes[index] else { return [self[index]] }
             let rows = groups.removeValue(forKey: change)?.map { self[$0] } ?? []
-            return (try? rows.joined(as: change[2])).map { [$0] } ?? rows
+            return (try? rows.joined(as: change.key)).map { [$0] } ?? rows
         }
     }
 
