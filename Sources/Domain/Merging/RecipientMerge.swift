@@ -94,9 +94,7 @@ struct RecipientMerge {
         }
         guard theirs.changesGroups(of: base) else { return mine }
         guard !theirs.flag.isControlled,
-            [mine, theirs, base].allSatisfy({
-                $0.flag.targeting.weights.isEmpty && $0.dormant.isEmpty
-            })
+            [mine, theirs, base].allSatisfy(\.flag.targeting.weights.isEmpty)
         else { return nil }
         let raised = self.raisedGroups
         // While the rollout is 0 % in all versions, an edit of its group says who will get it.
@@ -219,7 +217,7 @@ extension FlagGroups {
     fileprivate var serving: [UserGroup] { ([self.main] + self.others).filter { $0.share > .none } }
 
     fileprivate func changesGroups(of other: FlagGroups) -> Bool {
-        self.main != other.main || self.others != other.others || self.dormant != other.dormant
+        self.main != other.main || self.others != other.others
             || self.fallbacks != other.fallbacks || self.flag.audience != other.flag.audience
             || self.flag.targeting.weights != other.flag.targeting.weights
     }

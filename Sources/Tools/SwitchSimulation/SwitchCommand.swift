@@ -1,5 +1,6 @@
 internal import Advice
 package import BanderaClientProtocol
+internal import BanderaReleases
 internal import Flags
 
 /// A request to the switch, with its meaning for a population.
@@ -7,6 +8,7 @@ package struct SwitchCommand {
     package let request: SwitchFlagRequest
     /// The positions of the users whom it names; `nil` if it is about the flag as a whole.
     let members: Set<Int>?
+    private let clauses: [Clause]
 
     package init(_ request: SwitchFlagRequest, among crowd: Crowd) {
         self.request = request
@@ -17,6 +19,7 @@ package struct SwitchCommand {
             regions: request.regions
         )
         let clauses = lists.clauses + ((try? [Clause](text: request.condition)) ?? [])
+        self.clauses = clauses
         if !request.users.isEmpty {
             // With listed users, a percentage is that of the rollout.
             self.members = request.rollout == nil ? crowd.members("", in: request.users) : nil
@@ -38,6 +41,14 @@ package struct SwitchCommand {
         guard self.request.isOn, self.share == .all else { return false }
         return !self.ids(of: "user").isEmpty && other.ids(of: "user").isEmpty
             || !self.ids(of: "company").isEmpty && !other.ids(of: "plan").isEmpty
+    }
+
+    /// Whether its group is a part of a wider one that the flag's weights divide already, where it keeps no share of its own.
+    func isWithinWeights(of flag: Flag) -> Bool {
+        let main = FlagGroups(flag).groups[0]
+        return !flag.targeting.weights.isEmpty && !self.clauses.isEmpty
+            && main.covers(UserGroup(self.clauses, at: self.share))
+            && !main.condition.isSame(as: self.clauses)
     }
 
     private var lists: [(name: String, values: [String])] {

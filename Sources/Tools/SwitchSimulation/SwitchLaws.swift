@@ -62,7 +62,18 @@ package struct SwitchLaws {
             ?? self.naming(
                 self.passing(has.subtracting(had), by: command),
                 "law 4: passed an exception"
-            )
+            ) ?? self.naming(self.undivided(has.subtracting(had), by: command), "weights ignored")
+    }
+
+    /// The users who got the flag from the first percentage of a group, and not with the variation that the weights give them.
+    private func undivided(_ gained: Set<Int>, by command: SwitchCommand) -> Set<Int> {
+        guard command.share < .all, self.before.isDivided, self.before.isServing,
+            self.before.targeting.rules.allSatisfy(\.isRolloutCondition), !self.hasExceptions
+        else { return [] }
+        var whole = self.after
+        (whole.rollout, whole.audience, whole.targeting.rules) = (.all, Audience(), [])
+        let values = [whole, self.after].map(self.crowd.values)
+        return gained.filter { values[0][$0] != values[1][$0] }
     }
 
     /// The users without those whom the flag listed as single users or companies, unless a command names these.

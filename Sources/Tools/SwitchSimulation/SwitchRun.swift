@@ -1,5 +1,6 @@
 internal import Advice
 internal import BanderaClientProtocol
+internal import BanderaReleases
 internal import BanderaWire
 internal import Flags
 
@@ -129,6 +130,12 @@ package struct SwitchRun {
             for flag in [before, after, again.flag] { self.note(flag) }
             return "law 5: the repetition was refused, or changed the flag"
         }
+        // Weights are rare, and give the order more ways to matter.
+        for _ in 0..<4 where command.request.isOn && before.isDivided {
+            if let broken = self.checkOrder(of: command, from: start, among: crowd) {
+                return broken
+            }
+        }
         guard self.choices.chance(30) else {
             return command.request.isOn ? nil : self.checkRemoval(of: command, among: crowd)
         }
@@ -232,17 +239,35 @@ package struct SwitchRun {
         among crowd: Crowd
     ) -> String? {
         let second = SwitchCommand(self.choices.request(isOn: true), among: crowd)
-        var (one, other) = (self.world, start)
         guard first.members != second.members,
-            !first.request.isExclusive, !second.request.isExclusive,
-            (try? [one.run(second.request), other.run(second.request), other.run(first.request)])
-                != nil,
-            let left = one.flag, let right = other.flag
+            !first.request.isExclusive, !second.request.isExclusive
         else { return nil }
-        return SwitchLaws(from: left, to: right, among: crowd).naming(
-            crowd.holders(of: left).symmetricDifference(crowd.holders(of: right)),
-            "law 5: differs if '\(second.text)' comes first"
-        )
+        var flags: [Flag] = []
+        var joined: Set<Int> = []
+        for commands in [[first, second], [second, first]] {
+            var world = start
+            for command in commands {
+                guard let before = world.flag, (try? world.run(command.request)) != nil else {
+                    return nil
+                }
+                if command.isWithinWeights(of: before) { joined.formUnion(command.members ?? []) }
+            }
+            flags += world.flag.map { [$0] } ?? []
+        }
+        let values = flags.map(crowd.values)
+        var moved = Set(crowd.users.indices.filter { values[0][$0] != values[1][$0] })
+        // The switch leaves an override that gives the flag, whichever variation it has.
+        if flags[0].allOverrides.contains(where: { $0.variation == "blue" }) {
+            moved = crowd.holders(of: flags[0]).symmetricDifference(crowd.holders(of: flags[1]))
+        }
+        guard
+            let fault = SwitchLaws(from: flags[0], to: flags[1], among: crowd).naming(
+                moved.subtracting(joined),
+                "law 5: differs if '\(second.text)' comes first"
+            )
+        else { return nil }
+        for flag in flags { self.note(flag) }
+        return fault
     }
 
     /// Starts a release, or completes the running one.

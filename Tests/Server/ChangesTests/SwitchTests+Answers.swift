@@ -36,12 +36,14 @@ extension SwitchTests {
         )
     }
 
-    @Test func aSecondGroupIsToldThatWeightsDoNotDivideIt() throws {
+    @Test func aWholeGroupIsToldWhetherWeightsDivideIt() throws {
         try self.admin.run("flag create ab --values old,new --weight old=50 --weight new=50")
-        #expect(try !self.admin.command("flag on ab --plan PREMIUM").error.contains("weights"))
-        #expect(
-            try self.admin.command("flag on ab --region MX").error.contains("this group gets new")
-        )
+        let warnings = try ["--plan PREMIUM", "--if beta=yes", "--everybody", "--region MX"].map {
+            try self.admin.command("flag on ab \($0)").error
+        }
+        #expect(!warnings[0].contains("weights") && !warnings[2].contains("weights"))
+        #expect(warnings[1].contains("all its users get new"))
+        #expect(warnings[3].contains("already in the rollout"))
     }
 
     @Test func aShareThatCutsAPilotNamesTheOptionForAllUsers() throws {
@@ -89,7 +91,7 @@ extension SwitchTests {
         let answer = try self.admin.command("flag on dark --user ana")
         #expect(
             answer.error.contains(
-                "earlier percentages of flag dark: 25 % of users where plan in PREMIUM"
+                "earlier percentages of flag dark to 0 %: 25 % of users where plan in PREMIUM"
             )
         )
         try self.run("off dark")

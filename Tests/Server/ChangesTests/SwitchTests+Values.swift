@@ -27,6 +27,24 @@ extension SwitchTests {
         )
     }
 
+    @Test(arguments: [
+        ["--plan A", "--region MX"], ["--region MX", "--plan A"], ["10% --plan A", "20% --plan B"],
+    ])
+    func aSecondGroupThatWeightsCannotDivideIsRefused(groups: [String]) throws {
+        try self.run("create ab --values old,a,b --weight a=50 --weight b=50", "on ab \(groups[0])")
+        #expect(try self.refusal("on ab \(groups[1])").contains("only one group"))
+    }
+
+    @Test func weightsDivideTheShareOfACondition() throws {
+        try self.run("create ab --values old,a,b --weight b=100")
+        #expect(try self.refusal("on ab 50% --if orders>2").contains("segment"))
+        try self.run("on ab 99.999% --if country=MX")
+        let values = try ["MX", "DE"].map {
+            try self.admin.run("evaluate ab --user u --attribute country=\($0)")["value"]
+        }
+        #expect(values == ["b", "old"])
+    }
+
     @Test func pilotsNeverBecomeExceptions() throws {
         try self.run("create ab --values old,a,b", "on ab --company bank")
         #expect(try self.admin.outcome("flag update ab --default a").error.contains("both"))
@@ -59,7 +77,7 @@ extension SwitchTests {
         #expect(values == ["green", "7"])
     }
 
-    @Test func aGroupInsideASplitKeepsItsVariationsAndItsShare() throws {
+    @Test func aGroupInsideASplitStaysAPartOfIt() throws {
         try self.run(
             "create theme --values off,blue,green --weight green=100 --on",
             "on theme --plan A"
@@ -71,7 +89,7 @@ extension SwitchTests {
         }
         #expect(try values() == ["green", "green"])
         try self.admin.run("flag rollout theme 0")
-        #expect(try values()[0] != "off" && values()[1] == "off")
+        #expect(try values() == ["off", "off"])
     }
 
     @Test func thePlansOfASplitAreLoweredTogether() throws {

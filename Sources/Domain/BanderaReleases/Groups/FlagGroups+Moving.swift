@@ -12,13 +12,7 @@ extension FlagGroups {
             let isPassed = !isInside && max(group.share, self.main.share) < share
             if isLevel || isPassed { self.others[index].share = share }
         }
-        if share != self.main.share {
-            self.dormant = self.dormant.filter {
-                !self.lists($0) && ($0.share < self.main.share || $0.share == .all)
-            }
-        }
         self.main.share = share
-        self.wakeGroups()
     }
 
     /// Gives the other groups at least the share of the main one.
@@ -33,12 +27,6 @@ extension FlagGroups {
         let main = self.groups[0]
         return !main.condition.isSame(as: group.condition)
             && main.joined(with: UserGroup(group.condition, at: main.share)) == main
-    }
-
-    /// Gives rules to the dormant groups that the main one no longer covers.
-    package mutating func wakeGroups() {
-        self.others += self.dormant.filter { !self.main.covers($0) }
-        self.dormant = self.dormant.filter(self.main.covers)
     }
 
     /// Gives a group its share also where a rule with a percentage matches first.
@@ -93,7 +81,6 @@ extension FlagGroups {
 
     /// Makes other groups a part of the main one where no value changes, so that their users are measured.
     mutating func absorbOthers(joinsLists: Bool) {
-        self.dormant = []
         guard self.flag.targeting.weights.isEmpty, self.rules.allSatisfy(\.yieldsTo.isEmpty) else {
             return
         }

@@ -8,20 +8,13 @@ extension FlagGroups {
     ]
 
     /// The flag that serves these rules and groups.
-    package func stored() -> Flag { self.stored(isMeasured: false) }
-
-    func stored(isMeasured: Bool) -> Flag {
+    ///
+    /// - Parameter isMeasured: whether the main group must reach the rollout, even if that means to trust the types of attributes.
+    package func stored(isMeasured: Bool = false) -> Flag {
         var flag = self.flag
         flag.rollout = self.main.share
         var taken: Set<String> = []
-        let dormant = self.dormant.map {
-            Rule(
-                id: $0.condition.stem + Rule.overlapSuffix,
-                clauses: Rule.never + $0.condition,
-                serve: self.serve($0.share)
-            )
-        }
-        flag.targeting.rules = (self.storedRules(isMeasured: isMeasured) + dormant).map { rule in
+        flag.targeting.rules = self.storedRules(isMeasured: isMeasured).map { rule in
             var unique = rule
             unique.id = taken.claim(rule.id)
             return unique
@@ -96,7 +89,7 @@ extension FlagGroups {
     /// The rules that let only the main group reach the rollout; `nil` if its condition has no exact opposite.
     ///
     /// A value of the wrong type meets neither a clause nor its negation. Fields are always strings; other attributes
-    /// are trusted to be strings only for a measurement, because SDKs report only the users who reach the rollout.
+    /// are trusted to be strings only for a measurement or for weights, which concern only the users who reach the rollout.
     private func limits(isMeasured: Bool) -> [Rule]? {
         var limits: [Rule] = []
         for clause in self.main.condition {

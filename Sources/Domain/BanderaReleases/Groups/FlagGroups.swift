@@ -25,8 +25,6 @@ package struct FlagGroups: Sendable {
     /// The group whose share is the flag's rollout; only its users are measured, and divided by the weights.
     package var main: UserGroup
     package var others: [UserGroup] = []
-    /// Groups that `main` covers; they get no rule until it stops doing so, because weights do not divide a rule's users.
-    package var dormant: [UserGroup] = []
     /// Whether the stored rules were those of these groups, in their order.
     package private(set) var isExact = true
     /// The rules for contexts without a targeting key, which imports write.
@@ -36,19 +34,11 @@ package struct FlagGroups: Sendable {
 
     /// Reads a flag without changing any value; generated rules that somebody has rearranged become their own.
     package init(_ flag: Flag) {
-        var awake = flag
-        let dormant = flag.targeting.rules.filter(\.isDormant)
-        if !dormant.isEmpty { awake.targeting.rules.removeAll(where: \.isDormant) }
-        if let exact = Self.exactReading(of: awake) {
+        if let exact = Self.exactReading(of: flag) {
             self = exact
         } else {
-            self.init(awake, limits: awake.lastLimits, readsShares: false)
+            self.init(flag, limits: flag.lastLimits, readsShares: false)
             self.isExact = false
-        }
-        self.dormant = dormant.map {
-            UserGroup(Array($0.clauses.dropFirst(Rule.never.count)), at: flag.share(of: $0.serve))
-        }.filter { [main = self.main] in
-            main.covers($0) && $0.condition.implies(flag.audience.clauses)
         }
     }
 
@@ -131,6 +121,9 @@ package struct FlagGroups: Sendable {
             ? clauses.simplified : nil
     }
 
+    /// Whether the users of the main group reached the rollout in the flag that was read, and no rule of its own.
+    package var reachesRollout: Bool { self.main.condition.isEmpty || self.ending != nil }
+
     /// All groups, with the flag's audience in their conditions.
     package var groups: [UserGroup] {
         ([self.main] + self.others).map {
@@ -157,10 +150,6 @@ package struct FlagGroups: Sendable {
 extension Rule {
     /// The end of the ID of a generated rule that has become one of the flag's own.
     fileprivate static let editedSuffix = "-edited"
-    /// A condition that nobody meets.
-    static let never = [true, false].map {
-        Clause(attribute: Flag.targetingKeyName, .exists, isNegated: $0)
-    }
 
     /// Whether it stores a share or a condition of the rollout's groups.
     package var isGenerated: Bool { self.followsRollout || self.isRolloutCondition }
@@ -171,9 +160,6 @@ extension Rule {
             self.id.hasSuffix($0 + Self.editedSuffix)
         }
     }
-
-    /// Whether it only remembers a dormant group.
-    package var isDormant: Bool { self.clauses.starts(with: Self.never) && self.followsRollout }
 }
 
 extension Clause {

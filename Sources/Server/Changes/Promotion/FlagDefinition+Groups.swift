@@ -12,7 +12,7 @@ extension FlagDefinition {
         else { return }
         var groups = FlagGroups(original)
         groups.flag.definition = self
-        (groups.main.share, groups.dormant) = (.none, [])
+        groups.main.share = .none
         groups.others = groups.others.map { UserGroup($0.condition, at: .none) }
         self = groups.stored().definition
     }

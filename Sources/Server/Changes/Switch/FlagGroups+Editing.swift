@@ -22,35 +22,28 @@ extension FlagGroups {
         }
         self.removeException(for: asked.condition)
         self.removeRules(replacedBy: asked)
-        if !hasWeights { (self.others, self.dormant) = (self.others + self.dormant, []) }
-        for list in [\Self.others, \.dormant] {
-            self[keyPath: list].removeAll {
-                group.covers($0) || $0.condition.isSame(as: group.condition)
-            }
-        }
+        self.others.removeAll { group.covers($0) || $0.condition.isSame(as: group.condition) }
         let isWhole = self.rules.contains {
             asked.share == .all && self.flag.share(of: $0.rule.serve) == .all
                 && $0.rule.clauses.isSame(as: group.condition)
         }
         if self.main.condition.isSame(as: group.condition) {
-            self.forgetJoinedGroups()
             self.main.share = group.share
         } else if group.condition.isEmpty || hasWeights && !isControlled && group.covers(self.main)
         {
             if !group.covers(self.main) { self.others.insert(self.main, at: 0) }
             self.main = group
-        } else if hasWeights, self.rules.allSatisfy({ self.isFinal($0.rule) }),
+        } else if hasWeights,
+            group.share < .all || group.condition.isAudience && self.flag.isDivided,
+            self.rules.allSatisfy({ self.isFinal($0.rule) }),
             let both = self.main.covers(group)
                 ? self.main : isControlled ? nil : self.main.joined(with: group)
         {
             // A rule cannot divide its users by the flag's weights.
-            if both != self.main { self.dormant.append(self.main) }
-            if !isControlled, !isWhole, group.share > .none { self.dormant.append(group) }
             self.main = both
         } else if !isWhole {
             self.others.append(group)
         }
-        self.wakeGroups()
         // The end of one group must not put another under the weights.
         let isEnd =
             !self.flag.targeting.weights.isEmpty && group.share == .none
@@ -100,7 +93,7 @@ extension FlagGroups {
 
     /// Ends all groups, and keeps the exceptions and the condition of the rollout.
     mutating func removeGroups(andRules removesRules: Bool) {
-        (self.main.share, self.dormant) = (.none, [])
+        self.main.share = .none
         // Groups at 0 % wait for the rollout, as after a promotion.
         self.others.removeAll { removesRules || $0.share > .none }
         if removesRules {
@@ -118,15 +111,6 @@ extension FlagGroups {
             self.rules.allSatisfy({ self.isException($0.rule) })
         else { return }
         (self.flag.audience, self.main.condition) = (audience, [])
-    }
-
-    /// People see the lists that weights have joined as one group, so its share is that of all its parts.
-    private mutating func forgetJoinedGroups() {
-        let parts = self.dormant.filter(self.lists)
-        guard let first = parts.first,
-            parts.reduce(first, { $0.joined(with: $1) ?? $0 }).covers(self.groups[0])
-        else { return }
-        self.dormant.removeAll(where: parts.contains)
     }
 
     /// The rollout is for everybody, if that is a group; else for the smallest share that adds users, or a group named at 0 %.
@@ -230,5 +214,5 @@ extension Rule {
 
 extension [Clause] {
     /// Whether it only lists plans, roles, companies and regions.
-    fileprivate var isAudience: Bool { self.audienceAndRest.rest.isEmpty }
+    var isAudience: Bool { self.audienceAndRest.rest.isEmpty }
 }

@@ -41,6 +41,13 @@ struct FlagSwitch {
         return self.group.condition.listedField.flatMap(OverrideLevel.init(naming:))
     }
 
+    /// Its condition, or one for each ID that it puts into a list.
+    var conditions: [[Clause]] {
+        self.listedLevel.map { level in
+            self.group.condition[0].texts.map { [Clause](listing: $0, of: level.attribute) }
+        } ?? [self.group.condition]
+    }
+
     func applied(to flag: Flag) throws(Obstacle) -> Result {
         // Weights divide one group with one share, into which the switch joins lists.
         if self.isOn, !flag.targeting.weights.isEmpty, self.group.share < flag.rollout,
@@ -71,7 +78,7 @@ struct FlagSwitch {
         if self.isOn, level == nil {
             var groups = FlagGroups(flag)
             groups.add(self.group)
-            flag = groups.stored()
+            flag = groups.stored(isMeasured: flag.isDivided && groups.groups[0] == self.group)
         }
         var ranking = FlagRanking(flag)
         if let level {
@@ -87,6 +94,7 @@ struct FlagSwitch {
     }
 
     private func checking(_ flag: Flag, from before: Flag) throws(Obstacle) -> Result {
+        if self.leavesWeights(in: flag, from: before) { throw Obstacle(decider: .rollout) }
         var result = Result(
             flag: flag,
             outcome: SwitchOutcome(turning: self.isOn, for: self.group, from: before, to: flag)
@@ -95,9 +103,6 @@ struct FlagSwitch {
         if let outcome = result.outcome {
             if !self.isRollout, let decider = outcome.displaced.first {
                 throw Obstacle(decider: decider, kind: .servingOthers)
-            }
-            if outcome.hasNewValues, self.leavesWeights(of: before) {
-                throw Obstacle(decider: .rollout)
             }
             if self.isOn ? outcome.hasLosses && self.group.share == .all : outcome.hasGains {
                 throw Obstacle(decider: opposing.first ?? .rollout)
@@ -120,14 +125,28 @@ struct FlagSwitch {
         return result
     }
 
-    /// Whether it gives a share to a second group of a flag with weights, which divide only the rollout's own.
-    private func leavesWeights(of flag: Flag) -> Bool {
-        guard self.isOn, !self.isRollout, self.group.share < .all, flag.isDivided else {
-            return false
+    /// Whether the order of the commands would decide whom the weights divide.
+    ///
+    /// SDKs apply them only to the rollout's own group. Any other is a pilot, which gets the on variation.
+    private func leavesWeights(in flag: Flag, from before: Flag) -> Bool {
+        guard self.isOn, !self.isRollout, self.listedLevel == nil, before.isDivided, flag != before
+        else { return false }
+        let (old, new) = (FlagGroups(before), FlagGroups(flag))
+        let (earlier, main) = (old.groups[0], new.groups[0])
+        if earlier.share > .none, old.reachesRollout, !main.covers(earlier),
+            !main.condition.isSame(as: earlier.condition)
+        {
+            return true
         }
-        let main = FlagGroups(flag).groups[0]
-        return main.share > .none && !self.group.covers(main)
-            && !self.group.condition.isSame(as: main.condition)
+        guard self.group.share < .all else {
+            return self.group.condition.isAudience && main.share == .all && !flag.isControlled
+                && !main.covers(self.group)
+        }
+        let isKnown = old.groups.contains {
+            $0.share > .none && $0.condition.isSame(as: self.group.condition)
+        }
+        return self.group.share > .none && !isKnown
+            && (!new.reachesRollout || !main.covers(self.group) || new.others.contains(self.group))
     }
 
     /// The part of an opposing row that concerns the group; `nil` unless the laws let it stay.

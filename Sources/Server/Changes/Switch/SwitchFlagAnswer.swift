@@ -133,13 +133,9 @@ extension SwitchFlagRequest: ChangeSetRequest {
         guard !self.removesException, !switches.isEmpty else { return true }
         let (old, new) = (FlagShares(flag), FlagShares(wanted))
         return switches.allSatisfy { one in
-            let condition = one.group.condition
-            guard let field = one.listedLevel?.attribute else {
-                return self.isOn
-                    ? old.share(of: condition) != new.share(of: condition) : !old.excepts(condition)
-            }
-            return self.isOn
-                || !condition[0].texts.contains { old.excepts([Clause](listing: $0, of: field)) }
+            guard self.isOn else { return !one.conditions.contains(where: old.excepts) }
+            return one.listedLevel != nil
+                || old.share(of: one.group.condition) != new.share(of: one.group.condition)
         }
     }
 

@@ -103,12 +103,7 @@ struct SwitchWording {
         in store: FlagStore,
         isOnlyRepeated: Bool
     ) -> [(set: Revision, warning: Phrase)] {
-        let named = switches.flatMap { one in
-            one.listedLevel.map { level in
-                one.group.condition[0].texts.map { [Clause](listing: $0, of: level.attribute) }
-            } ?? [one.group.condition]
-        }
-        let repeated = named.filter(FlagShares(self.flag).excepts)
+        let repeated = switches.flatMap(\.conditions).filter(FlagShares(self.flag).excepts)
         return store.waitingSets(ending: repeated, of: self.flag, in: self.place).compactMap {
             set,
             ended in
@@ -140,7 +135,7 @@ struct SwitchWording {
                 : [.replacesOverride(wanted.key, self.list(lost.recipientRows(of: self.flag)))])
     }
 
-    /// The warnings about named users whom a lock can hold, and about a group that the weights do not divide.
+    /// The warnings about named users whom a lock can hold, and about the variations of a whole group.
     func warnings(
         aboutLimitsOf switches: [FlagSwitch],
         _ results: [FlagSwitch.Result],
@@ -150,18 +145,18 @@ struct SwitchWording {
         let locks = zip(switches, results).filter { $0.0.listedLevel == .user }.flatMap(\.1.staying)
             .filter { $0.origin == .lock }
         if !locks.isEmpty { warnings.append(.lockHoldsUsers(wanted.key, self.list(locks))) }
-        if wanted.isDivided, let last = switches.last, last.isOn, last.listedLevel == nil,
-            !last.isRollout,
-            case let main = FlagGroups(wanted).groups[0],
-            !last.group.condition.implies(main.condition)
+        guard wanted.isDivided, let last = switches.last, last.isOn, last.listedLevel == nil,
+            !last.isRollout, last.group.share == .all, !last.group.condition.isEmpty
+        else { return warnings }
+        let groups = FlagGroups(wanted)
+        let isPilot = groups.ownRules.contains {
+            wanted.share(of: $0.serve) == .all && last.group.condition.implies($0.clauses)
+        }
+        if isPilot {
+            warnings.append(.pilotIsNotDivided(wanted.key, wanted.onVariation))
+        } else if wanted == self.flag, !groups.groups[0].condition.isSame(as: last.group.condition)
         {
-            warnings.append(
-                .groupIsNotDivided(
-                    wanted.key,
-                    self.list([RecipientRow(main, .rollout)]),
-                    wanted.onVariation
-                )
-            )
+            warnings.append(.groupIsDivided(wanted.key))
         }
         return warnings
     }
@@ -271,6 +266,7 @@ struct SwitchWording {
     func refusal(_ obstacle: FlagSwitch.Obstacle) -> Phrase {
         if case .rollout = obstacle.decider, self.flag.isDivided {
             let main = RecipientRow(FlagGroups(self.flag).groups[0], .rollout)
+            guard !main.isException else { return .weightsNeedSegment(self.flag.key) }
             return .weightsDivideOneGroup(self.flag.key, self.list([main]), Phrase.addOnly)
         }
         let line =

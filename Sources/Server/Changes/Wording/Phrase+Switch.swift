@@ -71,11 +71,21 @@ extension Phrase {
         es:
             "el flag {0} está bloqueado para {1}: si los usuarios indicados pertenecen a ella, conservan ese valor"
     )
-    static let groupIsNotDivided = Phrase(
+    static let pilotIsNotDivided = Phrase(
+        en: "the weights of flag {0} do not divide this group: all its users get {1}",
+        es: "los pesos del flag {0} no reparten este grupo: todos sus usuarios reciben {1}"
+    )
+    static let groupIsDivided = Phrase(
         en:
-            "the weights of flag {0} divide only {1}, and this group gets {2}; to divide both, put them into one segment",
+            "these users are already in the rollout of flag {0}, which its weights divide; to give them all one variation, add a rule",
         es:
-            "los pesos del flag {0} solo reparten {1}, y este grupo recibe {2}; para repartir ambos, ponlos en un segmento"
+            "estos usuarios ya están en el rollout del flag {0}, que sus pesos reparten; para darles a todos una variación, agrega una regla"
+    )
+    static let weightsNeedSegment = Phrase(
+        en:
+            "flag {0} was not changed: its weights cannot divide this group; put the condition into a segment, and give the percentage to that",
+        es:
+            "el flag {0} no cambió: sus pesos no pueden repartir este grupo; pon la condición en un segmento, y dale el porcentaje a este"
     )
     static let lacksException = Phrase(
         en: "{0} has no exception for {1} in {2}",
@@ -203,9 +213,9 @@ extension Phrase {
     )
     static let endsEarlierGroups = Phrase(
         en:
-            "this ends the earlier percentages of flag {0}: {1}; to bring them back later, name them again",
+            "this sets the earlier percentages of flag {0} to 0 %: {1}; to bring them back later, name them again",
         es:
-            "esto termina los porcentajes anteriores del flag {0}: {1}; para recuperarlos después, vuelve a indicarlos"
+            "esto pone en 0 % los porcentajes anteriores del flag {0}: {1}; para recuperarlos después, vuelve a indicarlos"
     )
     static let wasRolledBack = Phrase(
         en: "{0} rolled back flag {1} at {2}",
@@ -248,9 +258,9 @@ extension Phrase {
     )
     static let weightsDivideOneGroup = Phrase(
         en:
-            "flag {0} was not changed: its weights divide only one group with one share, now {1}; name that group, or a wider one with at least its share, or {2}",
+            "flag {0} was not changed: its weights divide only one group with one share, now {1}; name that group or a wider one with at least its share, or give one variation with a rule, or {2}",
         es:
-            "el flag {0} no cambió: sus pesos reparten un solo grupo con un solo porcentaje, ahora {1}; indica ese grupo, o uno más amplio con al menos su porcentaje, o {2}"
+            "el flag {0} no cambió: sus pesos reparten un solo grupo con un solo porcentaje, ahora {1}; indica ese grupo o uno más amplio con al menos su porcentaje, o da una variación con una regla, o {2}"
     )
     static let exceptionDecides = Phrase(
         en:

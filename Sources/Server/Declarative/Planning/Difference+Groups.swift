@@ -85,9 +85,7 @@ extension Value {
 
     private func listing(_ read: FlagGroups, _ wording: GroupWording) -> Value {
         let flag = read.flag
-        var (own, groups) = (
-            [Rule](), read.groups.filter { $0 != UserGroup([], at: .none) } + read.dormant
-        )
+        var (own, groups) = ([Rule](), read.groups.filter { $0 != UserGroup([], at: .none) })
         // The order of the last rules does not matter while all give the flag.
         let whole = read.ownRules.reversed().prefix(while: read.isWholeGroup)
         groups += whole.map { UserGroup(flag.audience.clauses + $0.clauses, at: .all) }
@@ -117,7 +115,7 @@ extension Value {
             }
             if rule.isRolloutCondition {
                 if !rule.clauses.isEmpty { limits.append(rule) }
-            } else if !rule.isDormant {
+            } else {
                 groups.append(wording.line(rule.clauses, rule.serve.formula))
             }
         }

@@ -98,9 +98,7 @@ extension FlagDefinition {
         )
         stated.targeting.rules.removeLast(added.count)
         // Its overlaps were written for this rollout, for the share of the last one, or for one below all groups.
-        let overlap = self.targeting.rules.last {
-            $0.id.hasSuffix(Rule.overlapSuffix) && !$0.isDormant
-        }
+        let overlap = self.targeting.rules.last { $0.id.hasSuffix(Rule.overlapSuffix) }
         for share in [self.rollout, overlap.map { stated.share(of: $0.serve) } ?? .none, .none] {
             stated.rollout = share
             var groups = FlagGroups(stated)
