@@ -101,6 +101,72 @@ struct FileStopTests {
         )
     }
 
+    @Test(arguments: ["", "--source git"])
+    func aNamedRuleThatIsOffStays(options: String) throws {
+        try self.apply(options)
+        _ = try self.admin.command(
+            "flag update pay",
+            ["--rule", "incident: company in bank -> off", "--rule", "plan in A"]
+        )
+        let edit = { try self.apply(options, rules: "'plan in A, B'") }
+        #expect(try edit()["drift"].each("subject") == ["pay"])
+        #expect(try self.served(Self.stopped, "--user eva --plan B") == [false, true])
+        #expect(try edit()["state"] == "unchanged")
+    }
+
+    @Test func aSourceEndsANamedRuleThatItHasTakenOver() throws {
+        let rules = "'incident: company in bank -> off', 'plan in A'"
+        try self.apply("--source git")
+        _ = try self.admin.command(
+            "flag update pay",
+            ["--rule", "incident: company in bank -> off", "--rule", "plan in A"]
+        )
+        try self.apply("--source git", rules: rules)
+        try self.apply("--source git")
+        #expect(try self.served(Self.stopped) == [true])
+    }
+
+    @Test func aWiderNamedRuleStaysBesideTheEditOfAFile() throws {
+        try self.apply(rules: "'blocked: company in farm -> off', 'plan in A'")
+        _ = try self.admin.command(
+            "flag update pay",
+            ["--rule", "blocked: company in farm, bank -> off", "--rule", "plan in A"]
+        )
+        let edit = { try self.apply(rules: "'blocked: company in farm, shop -> off', 'plan in A'") }
+        _ = try edit()
+        #expect(
+            try self.served(Self.stopped, "--user u --plan A --company shop") == [false, false]
+        )
+        #expect(try edit()["state"] == "unchanged")
+    }
+
+    @Test(arguments: ["", "--source git"], [0, 17_000])
+    func theIDsThatKeepAFlagFromSomebodyStay(options: String, size: Int) throws {
+        let apply = { (added: String, options: String) in
+            let ids = ((0..<size).map { "u\($0)" } + [added]).joined(separator: ", ")
+            let file = """
+                segments:
+                  - {key: beta, included: [ana, eva, new, \(added)2]}
+                  - {key: blocked, included: [\(ids)]}
+                flags:
+                  - key: pay
+                    enabled: true
+                    status: active
+                    rules: ['segment blocked -> off', 'segment beta']
+                """
+            return try self.admin.command("apply -f - \(options) -o json", input: file).json
+        }
+        _ = try apply("old", options)
+        try self.admin.run("segment add blocked ana")
+        try self.admin.run("segment put beta --include ana,eva,new,old2 --exclude eva")
+        #expect(try apply("new", options)["drift"].each("subject") == ["beta", "blocked"])
+        let users = ["ana", "eva", "new", "new2"].map { "--user \($0)" }
+        #expect(try users.flatMap { try self.served($0) } == [false, false, false, true])
+        #expect(try apply("new", options)["state"] == "unchanged")
+        _ = try apply("new", "\(options) --overwrite")
+        #expect(try self.served("--user ana", "--user eva") == [true, true])
+    }
+
     @Test func onlyAnExportThatHadTheStopEndsIt() throws {
         try self.apply()
         let early = try self.admin.output("export -o table")

@@ -28,13 +28,14 @@ struct FileComparison: Sendable {
 
     init(
         _ all: FileDifferences,
-        protected: Protection,
+        protected found: Protection,
         in context: PlanningContext
     ) throws(Status) {
-        let whole = all.plan.joining(protected.causes, of: all.owner)
+        let whole = all.plan.joining(found.causes, of: all.owner)
         let source = try NamedSource(of: all.plan, owner: all.owner, protected: whole, in: context)
         let (causes, merged) = (source?.merge.causes ?? whole, source?.merge.merged ?? [:])
         let drift = FileDrift.list(causes, of: all.owner)
+        let protected = found.leaving(source?.merge.known ?? [])
         self.plan = try Status.declaring { () throws(FileFailure) in
             let plan = try all.plan.keeping([all.owner: drift], merged: merged) { step, flag in
                 let object = step.change.object
@@ -44,6 +45,10 @@ struct FileComparison: Sendable {
                     merged[object] == nil
                     ? protected.amend(&flag, of: object, kept: kept)
                     : protected.amend(merged: &flag, of: object)
+                return FileDrift.list([object: lists], of: all.owner)
+            } amendSegment: { step, segment in
+                let object = step.change.object
+                let lists = protected.amend(&segment, in: object.environment)
                 return FileDrift.list([object: lists], of: all.owner)
             }
             if !plan.request.comparesOnly {

@@ -36,16 +36,29 @@ struct ProtectedChanges: Sendable {
             else { continue }
             let wanted = ObjectFields(change.after)
             let place = EnvironmentID(organization: owner, environment: object.environment)
-            let flag =
-                object.kind == .flag
-                ? context.store.flag(place, FlagKey(object.subject))?.flag : nil
-            self.searches[object] = Search(
+            let mustStay = change.keepsStops(for: request, by: context.caller)
+            var search = Search(
                 wanted: wanted,
                 exported: change.revision,
                 isArchived: change.before[Flag.Field.archived.rawValue] == true,
-                open: ObjectFields(change.before).written(by: wanted),
-                stops: flag.flatMap { StopSearch(change, of: $0, for: request, by: context.caller) }
+                open: ObjectFields(change.before).written(by: wanted)
             )
+            if object.kind == .flag, let flag = context.store.flag(place, FlagKey(object.subject)) {
+                search.stops = StopSearch(
+                    from: flag.flag,
+                    to: try? FlagDefinition(document: change.after),
+                    mustStay: mustStay
+                )
+            } else if object.kind == .segment {
+                search.ids = SegmentStopSearch(
+                    of: object.subject,
+                    in: place,
+                    to: change.after,
+                    context.store,
+                    mustStay: mustStay
+                )
+            }
+            self.searches[object] = search
         }
         guard !self.searches.isEmpty else { return }
         let time = try ScheduledTime(request.terms.at, of: owner, in: context)?.time
@@ -88,7 +101,11 @@ struct ProtectedChanges: Sendable {
             if let cause = search.causes[whole] { return [whole: cause] }
             return search.causes.isEmpty ? nil : search.causes
         }
-        return Protection(causes, stops: searches.compactMapValues(\.stops))
+        return Protection(
+            causes,
+            stops: searches.compactMapValues(\.stops),
+            segments: searches.compactMapValues(\.ids)
+        )
     }
 
     /// The same, read on another thread.
@@ -108,11 +125,14 @@ private struct Search {
     /// The fields that differ, and that are not decided yet.
     var open: Set<String>
     var stops: StopSearch?
+    var ids: SegmentStopSearch?
     /// The fields whose last change was a rollback or an undo, with its revision.
     var takenBack: [String: Revision] = [:]
     var causes: [String: DriftCause] = [:]
 
-    var isOpen: Bool { !self.open.isEmpty || self.stops?.isOpen == true }
+    var isOpen: Bool {
+        !self.open.isEmpty || self.stops?.isOpen == true || self.ids?.isOpen == true
+    }
 
     /// Protects the fields that a scheduled part gives the file's value.
     mutating func take(_ part: ChangePart, of set: Revision) {
@@ -136,6 +156,8 @@ private struct Search {
     /// Any earlier value counts, because people often try a fix before they roll back.
     mutating func take(_ row: ObjectRow) {
         self.stops?.take(row)
+        self.ids?.take(row)
+        guard !self.open.isEmpty else { return }
         let before = ObjectFields(row.before)
         for name in before.differing(from: ObjectFields(row.after)).intersection(self.open) {
             // Leaving the archive is recorded as a rollback too.
@@ -160,18 +182,16 @@ private struct Search {
     }
 }
 
-extension StopSearch {
-    /// Searches for the stops that a difference ends, and that stay: no file made them, and its export lacks them.
-    fileprivate init?(
-        _ change: ObjectChange,
-        of flag: Flag,
+extension ObjectChange {
+    /// Whether the stops of a row of history stay against it: no file made them, and its export lacks them.
+    fileprivate func keepsStops(
         for request: ApplyRequest,
         by caller: Caller
-    ) {
-        let (exported, actor) = (change.revision, caller.actor)
+    ) -> @Sendable (ObjectRow) -> Bool {
+        let (exported, actor) = (self.revision, caller.actor)
         // The changes of others refuse such an export instead.
         let isChecked = exported > .zero && request.sourceName.isEmpty
-        self.init(from: flag, to: try? FlagDefinition(document: change.after)) { row in
+        return { row in
             row.source != FilePlan.source && row.revision > exported
                 && (!isChecked || Principal(row.actor).actor.isSame(as: actor))
         }

@@ -7,19 +7,53 @@ internal import Flags
 struct Protection: Sendable {
     /// The fields and overrides that stay as a whole.
     private(set) var causes: DriftCauses
-    private let stops: [ChangedObject: StopSearch]
+    private var stops: [ChangedObject: StopSearch]
+    /// By the segment that is stored.
+    private var segments: [ChangedObject: SegmentStopSearch]
 
-    init(_ causes: DriftCauses = [:], stops: [ChangedObject: StopSearch] = [:]) {
+    init(
+        _ causes: DriftCauses = [:],
+        stops: [ChangedObject: StopSearch] = [:],
+        segments: [ChangedObject: SegmentStopSearch] = [:]
+    ) {
         self.causes = causes
         // An object that is left out has no other drift.
         self.stops = stops.filter {
+            !$1.found.isEmpty && causes[$0]?[ObjectFields.existence] == nil
+        }
+        self.segments = segments.filter {
             !$1.found.isEmpty && causes[$0]?[ObjectFields.existence] == nil
         }
         self.causes = self.adding { !$0.isInList }
     }
 
     /// The causes for a caller who can only leave whole lists.
-    var wholeCauses: DriftCauses { self.adding(\.isInList) }
+    var wholeCauses: DriftCauses {
+        let lists = self.segments.mapValues {
+            $0.found.mapValues { DriftCause.turnedOff($0.revision) }
+        }
+        return self.adding(\.isInList).merging(lists) { $0.merging($1) { first, _ in first } }
+    }
+
+    /// Leaves the named rules and the IDs of some objects to a source, which knows whether its files have removed them.
+    func leaving(_ known: Set<ChangedObject>) -> Protection {
+        var rest = self
+        for object in known { rest.stops[object] = self.stops[object]?.withoutNamedRules }
+        rest.segments = self.segments.filter {
+            !known.contains(ChangedObject(.segment, $1.wholeKey, in: $0.environment))
+        }
+        return rest
+    }
+
+    /// Gives a segment the IDs that keep a flag from somebody, and returns the causes of those that it lacked.
+    func amend(_ segment: inout SegmentDefinition, in environment: String) -> [String: DriftCause] {
+        guard !self.segments.isEmpty else { return [:] }
+        let searches = ([segment.key] + segment.partKeys).compactMap {
+            self.segments[ChangedObject(.segment, $0, in: environment)]
+        }
+        return segment.keep(searches.filter { [key = segment.key] in $0.wholeKey == key })
+            .mapValues(DriftCause.turnedOff)
+    }
 
     /// Gives a flag the stops of its lists, ahead of the file's new rows, and returns the causes of those that it lacked.
     ///

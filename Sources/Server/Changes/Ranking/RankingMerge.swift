@@ -17,6 +17,8 @@ struct RankingMerge {
     var keepsMovedLists = false
     /// Whether the overrides were excluded by name, so that they yield to nothing.
     var freezesOverrides = false
+    /// The names of the target's rules that stay like its exceptions.
+    var keptRules: Set<String> = []
 
     init(from source: Flag, to target: Flag) {
         self.target = FlagRanking(target)
@@ -93,6 +95,7 @@ struct RankingMerge {
     /// Whether the result needs a row of the target, whichever flag its rules are from.
     func stays(_ row: RankedRow) -> Bool {
         row.turnsOff && !self.included.contains(row.part)
+            || row.own.map { self.keptRules.contains($0.rule.id) } == true
             || row.isMoved && (self.keepsMovedLists || self.kept.contains(row.part))
     }
 

@@ -13,14 +13,18 @@ enum FlagStop: Hashable {
     case id(String, field: String)
     /// A rule without a name.
     case group(Set<Clause.Key>)
+    case rule(name: String, Set<Clause.Key>)
 
     /// Whether it is the state of the whole flag.
     var isState: Bool { self == .disabled || self == .paused }
 
+    /// The name of its rule, if that has one.
+    var name: String? { if case .rule(let name, _) = self { name } else { nil } }
+
     /// Whether it is one entry of the targets or the rules.
     var isInList: Bool {
         switch self {
-        case .id, .group: true
+        case .id, .group, .rule: true
         case .disabled, .paused, .override: false
         }
     }
@@ -28,6 +32,9 @@ enum FlagStop: Hashable {
 
 extension RankedRow {
     fileprivate var stops: [FlagStop] {
+        if self.isStop, let rule = self.own?.rule, rule.isNamed, !self.isMoved, !rule.isRearranged {
+            return [.rule(name: rule.id, rule.clauses.key)]
+        }
         guard self.turnsOff else { return [] }
         guard let list = self.list else {
             return self.own.map { [.group($0.rule.clauses.key)] } ?? []
@@ -67,6 +74,22 @@ extension Flag {
         }
         return ranking.stored(keepsAudience: true)
     }
+
+    /// The flag without its own versions of some named stops of another; one that is off too stays without the name.
+    fileprivate func yielding(to names: Set<String>, of other: Flag) -> Flag {
+        guard !names.isEmpty else { return self }
+        let stops = Dictionary(other.targeting.rules.map { ($0.id, $0.clauses) }) { $1 }
+        var flag = self
+        flag.targeting.rules = self.rules(
+            withOwn: FlagGroups(self).ownRules.compactMap { rule in
+                guard names.contains(rule.id), let stop = stops[rule.id] else { return rule }
+                guard self.share(of: rule.serve) == .none else { return nil }
+                if stop.implies(rule.clauses) { return rule }
+                return rule.clauses.implies(stop) ? nil : Rule(if: rule.clauses, serve: rule.serve)
+            }
+        )
+        return flag
+    }
 }
 
 extension FlagDefinition {
@@ -82,7 +105,13 @@ extension FlagDefinition {
         guard !staying.allSatisfy(\.isState) else { return }
         let ended = Set(present.stops.keys).subtracting(staying)
             .subtracting(Flag(unstored: self).stops.keys)
-        var merge = RankingMerge(from: source, to: present.without(ended))
+        let names = Set(staying.compactMap(\.name))
+        var merge = RankingMerge(
+            from: source.yielding(to: names, of: present),
+            to: present.without(ended)
+        )
+        merge.keptRules = names
+        self = Flag(unstored: self).yielding(to: names, of: present).definition
         // A source that had edited such a list would have been merged with it.
         (merge.kept, merge.keepsMovedLists) = (kept, kept.contains(.rules))
         _ = merge.apply(to: &self)

@@ -43,6 +43,13 @@ struct StopSearch: Sendable {
 
     var isOpen: Bool { !self.open.isEmpty }
 
+    /// The same search without the rules that have a name.
+    var withoutNamedRules: StopSearch {
+        var search = self
+        search.found = self.found.filter { $0.key.name == nil }
+        return search
+    }
+
     /// Takes the next older change of the flag.
     mutating func take(_ row: ObjectRow) {
         let changed = row.before.fields.filter { Self.fields.contains($0.key) }

@@ -75,10 +75,12 @@ package struct FilePlan: Sendable {
     /// - Parameters:
     ///   - merged: the documents of the flags and segments that have their drift already.
     ///   - amend: gives the flag of a step the drift within its lists, and returns that.
+    ///   - amendSegment: the same for a segment.
     package func keeping(
         _ drift: [String: [FileDrift]],
         merged: [ChangedObject: Value] = [:],
-        amend: (ApplyStep, inout FlagDefinition) -> [FileDrift] = { _, _ in [] }
+        amend: (ApplyStep, inout FlagDefinition) -> [FileDrift] = { _, _ in [] },
+        amendSegment: (ApplyStep, inout SegmentDefinition) -> [FileDrift] = { _, _ in [] }
     ) throws(FileFailure) -> FilePlan {
         let byObject = drift.mapValues { Dictionary(grouping: $0, by: \.object) }
         let entries = { (step: ApplyStep) in byObject[step.organization]?[step.change.object] ?? []
@@ -94,7 +96,7 @@ package struct FilePlan: Sendable {
             }
             .filter { !entries($0).contains(where: \.fields.isEmpty) }
         }
-        try plan.amendFlags(amend)
+        try plan.amendSteps(amend, amendSegment)
         if self.request.isImport {
             plan.steps =
                 try ImportMerge.detaching(before: plan.steps, in: self.current) + plan.steps
@@ -109,20 +111,30 @@ package struct FilePlan: Sendable {
         return plan
     }
 
-    private mutating func amendFlags(
-        _ amend: (ApplyStep, inout FlagDefinition) -> [FileDrift]
+    private mutating func amendSteps(
+        _ amendFlag: (ApplyStep, inout FlagDefinition) -> [FileDrift],
+        _ amendSegment: (ApplyStep, inout SegmentDefinition) -> [FileDrift]
     ) throws(FileFailure) {
         var steps: [ApplyStep] = []
         for step in self.steps {
-            guard let place = step.environment, var flag = step.definition,
+            if let place = step.environment, var flag = step.definition,
                 let known = self.current.flags[place]?[flag.key],
-                case let drift = amend(step, &flag), flag != step.definition
-            else {
+                case let drift = amendFlag(step, &flag), flag != step.definition
+            {
+                self.drift += drift
+                steps += try ApplyPlan.update(
+                    of: known,
+                    to: try ApplyPlan.completed(flag),
+                    in: place
+                )
+            } else if let place = step.environment, var segment = step.segment,
+                case let drift = amendSegment(step, &segment), !drift.isEmpty
+            {
+                self.drift += drift
+                steps += try ApplyPlan.segment(.putSegment(place, segment), in: self.current)
+            } else {
                 steps.append(step)
-                continue
             }
-            self.drift += drift
-            steps += try ApplyPlan.update(of: known, to: try ApplyPlan.completed(flag), in: place)
         }
         self.steps = steps
     }
