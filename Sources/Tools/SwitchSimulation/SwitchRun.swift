@@ -256,8 +256,10 @@ package struct SwitchRun {
         }
         let values = flags.map(crowd.values)
         var moved = Set(crowd.users.indices.filter { values[0][$0] != values[1][$0] })
-        // The switch leaves an override that gives the flag, whichever variation it has.
-        if flags[0].allOverrides.contains(where: { $0.variation == "blue" }) {
+        // An override that gives the flag keeps its variation, and so does a pilot when the share beside it ends.
+        if flags[0].allOverrides.contains(where: { $0.variation == "blue" })
+            || min(first.share, second.share) == .none
+        {
             moved = crowd.holders(of: flags[0]).symmetricDifference(crowd.holders(of: flags[1]))
         }
         guard
