@@ -75,8 +75,7 @@ extension FlagStore {
         let undoesCompletion = self.undoesCompletion
         let level = self.evaluationLevel
         let movesGroups = self.movesGroups
-        let carriesGroups =
-            movesGroups && patch.rules == nil && !patch.fields.isDisjoint(with: Rule.groupFields)
+        let carriesGroups = movesGroups && patch.rules == nil
         let row = try self.change(
             key,
             in: environment,
@@ -87,7 +86,10 @@ extension FlagStore {
             var flag = try Refusal.checking { () throws(FlagsError) in
                 try patch.applied(to: previous, at: level)
             }
-            if carriesGroups, previous.experiment == nil, !flag.carryGroups(from: previous) {
+            if carriesGroups, previous.experiment == nil,
+                previous.targeting.hasGroups(following: patch.fields),
+                !flag.carryGroups(from: previous)
+            {
                 throw Refusal(code: .limitExceeded, message: .tooManyPercentages(key))
             }
             if undoesCompletion, previous.status == .completed, flag.status != .completed {

@@ -10,9 +10,7 @@ package struct FlagMerge {
     package static let recipientFields = Self.groupFields.union([.overrides, .targets])
     /// The fields that have elements.
     package static let fields = Self.recipientFields.union([.tags, .variations, .prerequisites])
-    private static let groupFields: FieldSet<Flag.Field> = [
-        .rollout, .plans, .roles, .companies, .regions, .rules,
-    ]
+    private static let groupFields = Flag.audienceFields.union([.rollout, .rules])
 
     /// Means nothing after a conflict.
     package private(set) var merged: FlagDefinition

@@ -143,12 +143,28 @@ struct SwitchGroupTests {
         )
     }
 
-    @Test func anAudienceSaysThatItWidensNoGroup() throws {
+    @Test func anAudienceSaysThatItLimitsOtherGroups() throws {
         #expect(
             try self.admin.command("flag update dark --target-plans A,B").error.contains(
-                "widens none"
+                "also limits the other groups"
             )
         )
+    }
+
+    @Test(arguments: ["A,B", "B"])
+    func anAudienceReplacesTheOneThatASecondGroupHasMoved(plans: String) throws {
+        for command in ["create pay", "on pay --plan A", "on pay --if beta=yes"] {
+            try self.admin.run("flag \(command)")
+        }
+        let undo = try self.admin.run("flag update pay --target-plans \(plans)")["revision"]
+        let served = {
+            try ["A", "B", "C"].filter {
+                try self.admin.run("evaluate pay --user u --plan \($0)")["value"] == true
+            }.joined(separator: ",")
+        }
+        #expect(try served() == plans)
+        try self.admin.run("undo \(undo)")
+        #expect(try served() == "A")
     }
 
     @Test func aRolloutSaysWhoGetsTheFlag() throws {

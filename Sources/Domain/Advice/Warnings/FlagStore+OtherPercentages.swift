@@ -20,7 +20,7 @@ extension FlagStore {
             guard limits || patch.rollout != nil || patch.rules != nil,
                 let flag = self.flag(environment, key)?.flag
             else { return [] }
-            if limits, patch.rules == nil, flag.hasGroupRules {
+            if limits, flag.hasGroupRules, flag.limitsOthers(after: patch) {
                 return [.audienceLimitsGroups(key)]
             }
             guard patch.rollout != nil || patch.rules != nil else { return [] }
@@ -53,6 +53,18 @@ extension FlagStore {
 extension Flag {
     private static let groupWarningsMax = 3
 
+    /// Whether a patch gives it another audience, which limits more than the rollout's group.
+    fileprivate func limitsOthers(after patch: FlagPatch) -> Bool {
+        var edited = self
+        patch.fill(&edited.definition)
+        guard edited.audience != self.audience,
+            patch.rules == nil || edited.hasGroupRules || FlagGroups(self).ownRules == patch.rules
+        else { return false }
+        let groups = FlagGroups(edited)
+        return !groups.others.isEmpty
+            || groups.ownRules.contains { edited.share(of: $0.serve) > .none }
+    }
+
     fileprivate func unmeasuredGroups(joinsLists: Bool) -> [Phrase] {
         var flag = self
         flag.prepareMeasurement(joinsLists: joinsLists)
@@ -66,7 +78,7 @@ extension Flag {
     /// Warns of a new rule for users of whom the audience excludes some.
     fileprivate func audienceWarnings(about patch: FlagPatch) -> [Phrase] {
         guard !self.audience.isEverybody,
-            patch.fields.isDisjoint(with: [.plans, .roles, .companies, .regions])
+            patch.fields.isDisjoint(with: Flag.audienceFields)
         else { return [] }
         let (known, audience) = (Set(self.targeting.rules.map(\.id)), self.audience.clauses)
         let added = patch.rules?.first {

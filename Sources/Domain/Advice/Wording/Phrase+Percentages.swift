@@ -32,9 +32,9 @@ extension Phrase {
     )
     static let audienceLimitsGroups = Phrase(
         en:
-            "the audience limits all groups and rules of flag {0}, and widens none; to add users, turn the flag on for them",
+            "the audience also limits the other groups and the rules of flag {0}; to add users without that, turn the flag on for them",
         es:
-            "la audiencia limita todos los grupos y reglas del flag {0}, y no amplía ninguno; para agregar usuarios, enciende el flag para ellos"
+            "la audiencia también limita los demás grupos y las reglas del flag {0}; para agregar usuarios sin eso, enciende el flag para ellos"
     )
     static let releaseRaisesRules = Phrase(
         en:

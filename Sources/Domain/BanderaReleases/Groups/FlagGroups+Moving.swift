@@ -68,13 +68,17 @@ extension FlagGroups {
                     self.flag.audience[keyPath: list] = newValue[keyPath: list]
                 }
             }
-            guard own != listed else { return }
-            let (key, condition) = (old.key, own.clauses + rest)
-            self.main.condition = condition
-            for index in self.rules.indices {
-                self.rules[index].yieldsTo = self.rules[index].yieldsTo.map {
-                    $0.key == key ? condition : $0
-                }
+            if own != listed { self.setMainCondition(own.clauses + rest) }
+        }
+    }
+
+    /// Gives the main group other users; the rules that yield to it go on doing so.
+    mutating func setMainCondition(_ condition: [Clause]) {
+        let key = self.main.condition.key
+        self.main.condition = condition
+        for index in self.rules.indices {
+            self.rules[index].yieldsTo = self.rules[index].yieldsTo.map {
+                $0.key == key ? condition : $0
             }
         }
     }
@@ -128,24 +132,39 @@ extension Flag {
         self.rollout = share
     }
 
-    /// Makes its groups follow an edit of the `Rule.groupFields`; `false` if that would exceed the limits of a flag.
+    /// Makes its groups follow an edit of the audience or of the `Rule.groupFields`; `false` if that would exceed the limits of a flag.
     @discardableResult
     package mutating func carryGroups(from before: Flag) -> Bool {
-        guard self.targeting.storesGroups else { return true }
         var old = before
         old.targeting.rules = self.targeting.rules
-        return self.editGroups { [edited = self] groups in
-            groups = FlagGroups(old)
-            groups.flag = edited
-            groups.moveRollout(to: edited.rollout)
-        }
+        let fields = self.definition.changes(since: before.definition)
+        let fits =
+            !self.targeting.storesGroups || fields.isDisjoint(with: Rule.groupFields)
+            || self.editGroups { [edited = self] groups in
+                groups = FlagGroups(old)
+                groups.flag = edited
+                groups.moveRollout(to: edited.rollout)
+            }
+        self.replaceMovedAudience(since: before.audience)
+        return fits
     }
 
-    /// An edited definition, in which the groups follow the rollout.
+    /// Lets the new lists of its audience replace those of the rollout's group, as if a second group had never moved them to the rules.
+    package mutating func replaceMovedAudience(since earlier: Audience) {
+        let replaced = Audience.fields.filter { [audience = self.audience] _, list in
+            !audience[keyPath: list].isEmpty && audience[keyPath: list] != earlier[keyPath: list]
+        }.map(\.attribute)
+        guard !replaced.isEmpty, self.hasGroupRules, self.release == nil, self.phase == nil,
+            case let read = FlagGroups(self), read.isExact
+        else { return }
+        let rest = read.main.condition.filter { $0.listedField.map(replaced.contains) != true }
+        if rest != read.main.condition { self.editGroups { $0.setMainCondition(rest) } }
+    }
+
+    /// An edited definition, in which the groups follow the rollout and the audience.
     package func carryingGroups(into definition: FlagDefinition) -> FlagDefinition {
-        guard !definition.changes(since: self.definition).isDisjoint(with: Rule.groupFields) else {
-            return definition
-        }
+        guard definition.targeting.hasGroups(following: definition.changes(since: self.definition))
+        else { return definition }
         var edited = self
         edited.definition = definition
         edited.carryGroups(from: self)

@@ -151,9 +151,6 @@ extension Rule {
     /// The end of the ID of a generated rule that has become one of the flag's own.
     fileprivate static let editedSuffix = "-edited"
 
-    /// Whether it stores a share or a condition of the rollout's groups.
-    package var isGenerated: Bool { self.followsRollout || self.isRolloutCondition }
-
     /// Whether it stored a group until somebody changed the order of the rules.
     package var isRearranged: Bool {
         [Self.groupSuffix, Self.overlapSuffix].contains {

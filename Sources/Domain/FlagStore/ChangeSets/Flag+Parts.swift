@@ -96,8 +96,7 @@ extension FlagPatch {
     /// Takes the merged values of the fields that it has, and of those that differ from the present ones.
     fileprivate mutating func state(_ merged: FlagDefinition, over present: FlagDefinition) {
         var fields = self.fields.union(merged.changes(since: present))
-        // Without the rules, a rollout would move the groups that they store.
-        if fields.contains(.rollout), present.targeting.storesGroups { fields.insert(.rules) }
+        if present.targeting.hasGroups(following: fields) { fields.insert(.rules) }
         if fields.contains(.rollout) { self.rollout = merged.rollout }
         if fields.contains(.plans) { self.plans = merged.audience.plans }
         if fields.contains(.roles) { self.roles = merged.audience.roles }

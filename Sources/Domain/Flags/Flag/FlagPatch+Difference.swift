@@ -12,10 +12,7 @@ extension FlagPatch {
         self.init()
         self.fields = target.changes(since: before)
         self.fields.subtract([.overrides])
-        // Without the rules, these fields would change the groups that they store.
-        if !self.fields.isDisjoint(with: Rule.groupFields),
-            target.targeting.storesGroups
-        {
+        if target.targeting.hasGroups(following: self.fields) {
             self.fields = self.fields.union([.rules])
         }
         for field in self.fields.inOrder { self.values.take(field, from: target) }

@@ -21,6 +21,9 @@ extension Rule {
         self.id.hasSuffix(Self.groupSuffix) || self.id.hasSuffix(Self.overlapSuffix)
     }
 
+    /// Whether it stores a share or a condition of the rollout's groups.
+    package var isGenerated: Bool { self.followsRollout || self.isRolloutCondition }
+
     /// Whether it serves the contexts that the flag's rollout cannot place.
     package var isRolloutFallback: Bool {
         self.id.hasSuffix(Self.withoutUnitSuffix)
@@ -37,4 +40,16 @@ extension Rule {
 extension Targeting {
     /// Whether its rules store shares of groups.
     package var storesGroups: Bool { self.rules.contains(where: \.followsRollout) }
+
+    /// Whether a patch of some fields changes the groups that its rules store, unless it states those.
+    package func hasGroups(following fields: FieldSet<Flag.Field>) -> Bool {
+        !fields.isDisjoint(with: Rule.groupFields) && self.storesGroups
+            || !fields.isDisjoint(with: Flag.audienceFields)
+                && self.rules.contains(where: \.isGenerated)
+    }
+}
+
+extension Flag {
+    /// The fields of its audience.
+    package static let audienceFields: FieldSet<Field> = [.plans, .roles, .companies, .regions]
 }

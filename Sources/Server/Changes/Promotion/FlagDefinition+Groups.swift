@@ -75,7 +75,7 @@ extension FlagDefinition {
 
 extension Flag {
     /// The fields that say of which users the rollout is a share.
-    static let conditionFields: FieldSet<Field> = [.plans, .roles, .companies, .regions, .rules]
+    static let conditionFields = Self.audienceFields.union([.rules])
 
     /// Whether a promotion to `target` cannot simply replace the audience and the rules, and keep the rollout.
     ///

@@ -14,7 +14,7 @@ extension Promotion {
     /// Whether the target keeps its groups with their shares.
     var keepsShares: Bool {
         self.kept.contains(.rollout)
-            && self.included.isDisjoint(with: [.plans, .roles, .companies, .regions])
+            && self.included.isDisjoint(with: Flag.audienceFields)
     }
 
     /// The source's flag without the targets and rules for groups that the target has limited, or that its switch has ended.

@@ -64,7 +64,19 @@ struct ElementMerge {
             !known.contains($0.id) && flag.share(of: $0.serve) > .none
                 && stopped.contains($0.clauses.key)
         }
-        if all[0].audience != all[2].audience, flag.audience != all[2].audience,
+        var audience: Audience?
+        if flag.hasGroupRules, !flag.audience.isEverybody {
+            // An audience before groups is none of them, so its lists are merged alone.
+            let lists = [all[0], flag.definition, all[2]].map { version in
+                var bare = flag.definition
+                (bare.audience, bare.targeting.rules) = (version.audience, [])
+                return bare
+            }
+            let merge = FlagMerge(mine: lists[0], theirs: flag.with(lists[1]), base: lists[2])
+            guard merge.conflicts.isEmpty else { return nil }
+            audience = merge.merged.audience
+            (all[0].audience, all[2].audience) = (flag.audience, flag.audience)
+        } else if all[0].audience != all[2].audience, flag.audience != all[2].audience,
             let share = flag.share(ofGroup: all[2].audience.clauses)
         {
             // The files have edited an audience that the switch has since made one group of several.
@@ -75,7 +87,15 @@ struct ElementMerge {
             }
         }
         let merge = FlagMerge(mine: all[0], theirs: flag, base: all[2])
-        return merge.conflicts.isEmpty ? merge.merged.document : nil
+        guard merge.conflicts.isEmpty else { return nil }
+        var merged = flag.with(merge.merged)
+        // A merge that has moved the audience to the rules leaves none to replace.
+        if let audience, audience != flag.audience {
+            guard merged.audience == flag.audience else { return nil }
+            merged.audience = audience
+            merged.replaceMovedAudience(since: flag.audience)
+        }
+        return merged.definition.document
     }
 }
 

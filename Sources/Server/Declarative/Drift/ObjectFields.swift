@@ -119,9 +119,7 @@ extension ObjectChange {
 
 extension ObjectFields {
     /// The names of the lists of an audience.
-    package static let audienceNames = [Flag.Field.plans, .roles, .companies, .regions].map(
-        \.rawValue
-    )
+    package static let audienceNames = Flag.audienceFields.inOrder.map(\.rawValue)
 }
 
 extension FlagPatch {

@@ -88,7 +88,7 @@ struct ObjectMerge {
         let fields: [Flag.Field] =
             [.rules]
             + (base.matches(Self.rollout, in: self.live)
-                ? [] : [.plans, .roles, .companies, .regions])
+                ? [] : Flag.audienceFields.inOrder)
         return fields.map(\.rawValue).contains { name in
             base.matches(name, in: self.file) && self.live[name] != self.wanted[name]
                 && change.before.hasOtherRolloutGroup(

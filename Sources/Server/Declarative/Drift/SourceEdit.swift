@@ -53,7 +53,7 @@ struct SourceEdit: Sendable {
                 ObjectFields.audienceNames.contains(where: { !self.base.matches($0, in: self.file) }
                 )
             {
-                old.remove([.rules, .plans, .roles, .companies, .regions])
+                old.remove(Flag.audienceFields.union([.rules]))
                 return (old.isEmpty ? nil : .updateFlag(place, key, old), true)
             }
             let names = old.fields.inOrder.map(\.rawValue)

@@ -53,8 +53,20 @@ package struct SourceMerge: Sendable {
         let objects =
             plan.desired.objects
             + plan.steps.filter(\.isRemoval).map { ($0.change.object, ObjectFields(.null)) }
+        // The files of a source are about one organization.
+        let flags = Dictionary(plan.current.flags.map { ($0.environment, $1) }) { $1 }
         for (object, fields) in objects {
-            self.merge(object, fields, changes[object], protected[object] ?? [:], hasRun, isOwed)
+            let flag =
+                object.kind == .flag ? flags[object.environment]?[FlagKey(object.subject)] : nil
+            self.merge(
+                object,
+                fields,
+                changes[object],
+                flag,
+                protected[object] ?? [:],
+                hasRun,
+                isOwed
+            )
         }
         for stored in anticipated { self.noteValues(setBy: stored, hasRun) }
         for item in plan.desired.flags { self.noteIgnoredEdits(of: item, in: plan.current) }
@@ -188,21 +200,19 @@ package struct SourceMerge: Sendable {
         _ object: ChangedObject,
         _ file: ObjectFields,
         _ change: ObjectChange?,
+        _ flag: Flag?,
         _ protected: [String: DriftCause],
         _ hasRun: HasRun,
         _ isOwed: IsOwed
     ) {
         let id = SourceRecord.name(of: object)
         let base = self.own(id)
-        // The files of a source are about one organization.
-        let place = self.current.flags.keys.first { $0.environment == object.environment }
-        let flags = object.kind == .flag ? place.flatMap { self.current.flags[$0] } : nil
         let merge = ObjectMerge(
             object,
             in: file,
             after: base,
             change: change,
-            of: flags?[FlagKey(object.subject)],
+            of: flag,
             for: self.request,
             protected: protected,
             hasRun: hasRun,

@@ -1,5 +1,6 @@
 internal import BanderaReleases
 internal import Flags
+internal import Merging
 
 extension ApplyPlan {
     /// The steps that apply a flag; empty if the flag matches.
@@ -38,15 +39,19 @@ extension ApplyPlan {
         let statesGroup =
             wanted.targeting.rules.contains(where: \.isRolloutCondition)
             || !wanted.audience.isEverybody
-        if item.ignored.contains(.rollout), known.targeting.storesGroups || !statesGroup {
-            wanted.takeGroups(of: known)
-        }
+        let keepsGroups =
+            item.ignored.contains(.rollout) && (known.targeting.storesGroups || !statesGroup)
+        if keepsGroups { wanted.takeGroups(of: known) }
         for field in item.ignored.inOrder { wanted.take(field, from: present) }
         wanted.keepControlled(of: known)
         wanted = try self.completed(wanted, replacing: present)
         wanted.settleGroups(of: known)
-        if item.ignored.contains(.rollout) { wanted.replaceMovedAudience(of: known) }
-        return try self.update(of: known, to: wanted, in: place)
+        var result = known.with(wanted)
+        // A file that does not state the groups means the audience as a command does.
+        if item.ignored.contains(.rules) || keepsGroups {
+            result.replaceMovedAudience(since: known.audience)
+        }
+        return try self.update(of: known, to: result.definition, in: place)
     }
 
     /// The step that gives a flag a complete definition; empty if it has that.

@@ -70,21 +70,6 @@ extension FlagDefinition {
         self.targeting.rules = flag.rules(withOwn: own)
     }
 
-    /// Lets the lists of its audience replace their earlier versions, which a second group has moved to the flag's rules.
-    mutating func replaceMovedAudience(of flag: Flag) {
-        guard self.targeting.storesGroups, !flag.isControlled, flag.audience.isEverybody else {
-            return
-        }
-        var groups = FlagGroups(flag.with(self))
-        let (lists, known) = (self.audience.clauses, groups.main.condition)
-        groups.main.condition.removeAll { old in
-            lists.contains {
-                $0.listedField == old.listedField && !Set($0.texts).isDisjoint(with: old.texts)
-            }
-        }
-        if groups.isExact, groups.main.condition != known { self = groups.stored().definition }
-    }
-
     /// Stores its groups anew after an edit of an exported file: of the rollout, of a share, or by rules at the end.
     mutating func settleGroups(of flag: Flag) {
         guard self.targeting.storesGroups,
@@ -116,7 +101,7 @@ extension FlagDefinition {
         guard flag.release != nil || flag.phase != nil else { return }
         let fields: FieldSet<Flag.Field> =
             flag.release == nil
-            ? [.salt, .bucketBy, .prerequisites] : [.plans, .roles, .companies, .regions]
+            ? [.salt, .bucketBy, .prerequisites] : Flag.audienceFields
         self.takeGroups(of: flag)
         for field in fields.union([.rollout, .weights, .hashing, .weightsHashing]).inOrder {
             self.take(field, from: flag.definition)

@@ -118,7 +118,8 @@ extension Turn {
             release.plan.steps.allSatisfy({ $0.audience == nil }), self.advanced.isEmpty,
             let off = self.after.offValue(id), off == self.before.offValue(id), off != true
         else { return }
-        (old.rollout, new.rollout) = (last, last)
+        old.moveRollout(to: last)
+        new.moveRollout(to: last)
         let ends = zip(
             self.before.values(of: CompiledFlag(old), id),
             self.after.values(of: CompiledFlag(new), id)

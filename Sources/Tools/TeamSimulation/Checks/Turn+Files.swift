@@ -42,10 +42,6 @@ extension Turn {
         for (id, entry) in call.entries {
             guard let base = self.journal.files.bases[id] else { continue }
             guard base.entry.plans == entry.plans else {
-                // An audience before groups is not the list of any of them.
-                if let flag = self.before.flag(id), flag.hasGroupRules, !flag.audience.isEverybody {
-                    continue
-                }
                 let present = self.after.flag(id)?.mainPlans ?? []
                 let edited = entry.plans.symmetricDifference(base.entry.plans)
                 self.expect(
@@ -113,7 +109,7 @@ extension Turn {
                 "git reverted plans of \(id) that never took effect, and others were overwritten"
             )
         }
-        guard !old.hasGroupRules else {
+        guard !old.hasGroupRules || !old.audience.plans.isEmpty else {
             let isOwnGroup = base.earlierPlans.isEmpty && old.groupPlans.contains(base.entry.plans)
             return self.expect(
                 new.groupPlans.contains(entry.plans)
