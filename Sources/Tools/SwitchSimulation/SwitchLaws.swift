@@ -42,6 +42,9 @@ package struct SwitchLaws {
             return found
         }
         if let found = self.violationByStoring { return found }
+        guard self.locks(of: self.before) == self.locks(of: self.after) else {
+            return "a lock was changed"
+        }
         guard command.request.isOn else {
             let kept = has.intersection(named)
             return self.naming(has.subtracting(had), "law 2: gained")
@@ -56,7 +59,14 @@ package struct SwitchLaws {
             !Self.names(command, $0) && $0.members != named
         }
         let missed = self.missed(of: named, at: command.share)
-        return self.naming(mayLose ? [] : had.subtracting(has), "law 1: lost")
+        // A lower share takes the flag only from the users above it; a company can be in any plan of the crowd.
+        let lost = had.subtracting(has)
+        return self.naming(mayLose ? [] : lost, "law 1: lost")
+            ?? self.naming(
+                command.request.isExclusive || !self.before.isServing
+                    ? [] : lost.intersection(missed),
+                "law 1: lost within the share"
+            )
             ?? self.naming(Self.rest(of: missed, exceptions), "law 4: lacks it")
             ?? self.naming(answer.contains("except") ? [] : missed, "law 4: lacks it untold")
             ?? self.naming(
@@ -75,6 +85,8 @@ package struct SwitchLaws {
         let values = [whole, self.after].map(self.crowd.values)
         return gained.filter { values[0][$0] != values[1][$0] }
     }
+
+    private func locks(of flag: Flag) -> [Override] { flag.targeting.overrides.filter(\.isLocked) }
 
     /// The users without those whom the flag listed as single users or companies, unless a command names these.
     func unlisted(_ users: Set<Int>, against command: SwitchCommand) -> Set<Int> {

@@ -110,7 +110,12 @@ package struct SwitchRun {
             let message = (error as? Status)?.message ?? "\(error)"
             self.refusals.append(message)
             self.script.append("\(command.text)  # \(message)")
-            return self.model == nil ? nil : "a command was refused without an obstacle"
+            // An exception can make a percentage mean nobody, or everybody.
+            let isBlocked =
+                command.share < .all
+                && SwitchLaws(from: before, to: before, among: crowd).hasExceptions
+            return self.model == nil || isBlocked
+                ? nil : "a command was refused without an obstacle"
         }
         self.script.append("\(command.text)  # \(answer)")
         guard let after = self.world.flag, let members = command.members else { return nil }

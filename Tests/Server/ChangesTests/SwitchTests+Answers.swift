@@ -46,6 +46,51 @@ extension SwitchTests {
         #expect(warnings[3].contains("already in the rollout"))
     }
 
+    @Test func onlyLeavesALock() throws {
+        try self.run("on dark", "override set dark on --for company=globex --locked")
+        #expect(try self.refusal("on dark --plan PREMIUM --only").contains("override"))
+        try self.run("on dark --company globex --only")
+        #expect(try self.admin.run("flag get dark")["overrides"].single()["locked"] == true)
+    }
+
+    @Test func theShareOfACompanyIsNotLostBehindItsPlan() throws {
+        try self.run("on dark --company hooli", "off dark --plan FREE")
+        #expect(try self.refusal("on dark 50% --company hooli").contains("stands against"))
+    }
+
+    @Test(arguments: ["--company globex", "--plan PREMIUM"])
+    func aSmallShareDoesNotEndAnExceptionForAll(group: String) throws {
+        try self.run("on dark", "off dark \(group)")
+        #expect(try self.refusal("on dark 10% \(group)").contains("remove-exception"))
+    }
+
+    @Test func aRolloutSaysThatItsGroupIsStoppedOrHasItAlready() throws {
+        try self.run(
+            "on dark 50% --plan PREMIUM",
+            "on dark 10% --plan FREE",
+            "off dark --plan FREE"
+        )
+        #expect(try self.admin.command("flag on dark 80%").error.contains("their exception ends"))
+        try self.run("create pay", "on pay 50% --company globex", "on pay --company globex")
+        #expect(try self.admin.command("flag on pay 30%").error.contains("--everybody"))
+    }
+
+    @Test(arguments: [
+        ("--company globex", "before the rule legal"), ("--region AR", "deletes the rule legal"),
+    ])
+    func aNamedRuleThatNoLongerHoldsIsNamed(group: String, warning: String) throws {
+        try self.run("on dark")
+        _ = try self.admin.command("flag update dark --add-rule", ["legal: region in AR -> off"])
+        #expect(try self.admin.command("flag on dark \(group)").error.contains(warning))
+    }
+
+    @Test func firstWeightsNameAGroupThatTheyLeaveOut() throws {
+        try self.run("create ab --values old,a,b", "on ab --plan A", "on ab --plan B")
+        let answer = try self.admin.command("flag update ab --weight a=50 --weight b=50")
+        #expect(answer.error.contains("divide only"))
+        #expect(try self.admin.command("flag on ab --company bank").error.contains("do not divide"))
+    }
+
     @Test func aShareThatCutsAPilotNamesTheOptionForAllUsers() throws {
         try self.run("on dark --plan PREMIUM")
         #expect(try self.admin.command("flag on dark 10%").error.contains("--everybody"))

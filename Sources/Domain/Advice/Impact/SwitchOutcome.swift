@@ -22,6 +22,8 @@ package struct SwitchOutcome: Sendable {
     package private(set) var hasGains = false
     package private(set) var hasLosses = false
     package private(set) var hasNewValues = false
+    /// Whether some of those who lose it are within the group's share.
+    package private(set) var hasLossesWithinShare = false
     /// The parts of the old flag that served users outside the group whose value changes.
     package private(set) var displaced: [Decider] = []
     /// The parts of the new flag that keep users of the group from what was asked.
@@ -81,6 +83,8 @@ package struct SwitchOutcome: Sendable {
         let kinds = diagram.results(of: ownMoves)
         (self.hasGains, self.hasLosses) = (kinds.contains(gain), kinds.contains(loss))
         self.hasNewValues = kinds.contains(newValue)
+        let movesWithinShare = diagram.when(share, ownMoves)
+        self.hasLossesWithinShare = diagram.results(of: movesWithinShare).contains(loss)
         self.displaced = deciders(
             sides[0],
             of: [diagram.not(members), diagram.test(moves) { $0 != 0 }]

@@ -17,9 +17,12 @@ extension FlagStore {
             let limits = [patch.plans, patch.roles, patch.companies, patch.regions].contains {
                 $0?.isEmpty == false
             }
-            guard limits || patch.rollout != nil || patch.rules != nil,
+            guard limits || patch.rollout != nil || patch.rules != nil || patch.weights != nil,
                 let flag = self.flag(environment, key)?.flag
             else { return [] }
+            if let group = flag.undividedGroup(after: patch) {
+                return [.groupIsUndivided(key, Phrase.condition(group), flag.onVariation)]
+            }
             if limits, flag.hasGroupRules, flag.limitsOthers(after: patch) {
                 return [.audienceLimitsGroups(key)]
             }
@@ -63,6 +66,17 @@ extension Flag {
         let groups = FlagGroups(edited)
         return !groups.others.isEmpty
             || groups.ownRules.contains { edited.share(of: $0.serve) > .none }
+    }
+
+    /// The condition of a group that a rule serves, if a patch gives the flag its first weights.
+    fileprivate func undividedGroup(after patch: FlagPatch) -> [Clause]? {
+        guard self.targeting.weights.isEmpty, patch.weights?.isEmpty == false else { return nil }
+        var edited = self
+        patch.fill(&edited.definition)
+        let groups = FlagGroups(edited)
+        return edited.targeting.rules.first {
+            $0.id.hasSuffix(Rule.groupSuffix) || groups.isWholeGroup($0)
+        }?.clauses
     }
 
     fileprivate func unmeasuredGroups(joinsLists: Bool) -> [Phrase] {

@@ -16,6 +16,8 @@ package struct IntendedChange: Sendable {
     package var source = ""
     /// The obstacles that it adds to waiting changes, by their IDs.
     package var obstacles: [Revision: Obstacle] = [:]
+    /// What some waiting sets will still do against its request, by their IDs, unless it stops them.
+    package var reminders: [Revision: Phrase] = [:]
     /// The obstacles that it ends.
     package var endedObstacles: [Revision: Obstacle] = [:]
 
@@ -106,8 +108,9 @@ extension FlagStore {
                 )
             }
             guard let conflict = conflicts[id] else {
-                guard change.at == nil, change.proposer == nil else { return nil }
+                guard change.at == nil, change.proposer == nil else { return change.reminders[id] }
                 if let object = dependents[id] { return .stopsSchedule(name, object.phrase) }
+                if let reminder = change.reminders[id] { return reminder }
                 if self.addsException(change.effects, against: stored) {
                     return .exceptionHolds(name)
                 }

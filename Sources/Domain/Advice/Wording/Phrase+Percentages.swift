@@ -36,6 +36,11 @@ extension Phrase {
         es:
             "la audiencia también limita los demás grupos y las reglas del flag {0}; para agregar usuarios sin eso, enciende el flag para ellos"
     )
+    static let groupIsUndivided = Phrase(
+        en: "the weights of flag {0} divide only the rollout's own group; where {1}, users get {2}",
+        es:
+            "los pesos del flag {0} solo reparten el grupo del rollout; donde {1}, los usuarios reciben {2}"
+    )
     static let releaseRaisesRules = Phrase(
         en:
             "flag {0} has a percentage in a rule, which the release raises too; to hold those users back, turn the flag off for them",

@@ -132,7 +132,7 @@ package struct ChangeDraft: Sendable {
     package var source: String
     package var warnings: [Phrase] = []
     /// Warnings about what waiting sets will still do, unless the changes stop them.
-    var reminders: [(set: Revision, warning: Phrase)] = []
+    var reminders: [Revision: Phrase] = [:]
     /// As in `ChangeResponse`.
     package var summary: Phrase?
     /// As in `ChangeSet`.

@@ -91,8 +91,8 @@ extension EditSegmentRequest: ChangeSetRequest {
         aboutSchedulesAdding ids: Set<[UInt8]>,
         to place: EnvironmentID,
         in context: PlanningContext
-    ) -> [(set: Revision, warning: Phrase)] {
-        guard !ids.isEmpty, self.terms.at.isEmpty else { return [] }
+    ) -> [Revision: Phrase] {
+        guard !ids.isEmpty, self.terms.at.isEmpty else { return [:] }
         for stored in context.store.schedules(of: self.organization) {
             for case .putSegment(place, let segment) in stored.parts.lazy.map(\.command)
             where segment.wholeKey == self.key {
@@ -101,19 +101,16 @@ extension EditSegmentRequest: ChangeSetRequest {
                 else { continue }
                 let (time, set) = (context.scheduledTime(at, of: self.organization), stored.set.id)
                 return [
-                    (
+                    set: .scheduleAddsID(
                         set,
-                        .scheduleAddsID(
-                            set,
-                            TextRules.abridged(id),
-                            time,
-                            Phrase.cancelCommand(set)
-                        )
+                        TextRules.abridged(id),
+                        time,
+                        Phrase.cancelCommand(set)
                     )
                 ]
             }
         }
-        return []
+        return [:]
     }
 
     /// The IDs of its file; `nil` if it has none.

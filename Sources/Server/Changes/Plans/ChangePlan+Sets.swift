@@ -75,7 +75,7 @@ extension ChangePlan {
             {
                 write.basedOn = nil
             }
-            if self.followsSchedules { try write.checkBasisOfFutureFlag(in: context.store) }
+            if self.followsSchedules { try write.checkBasisOfFlag(in: context.store) }
             let rights = self.inspect(
                 write,
                 on: run.store,
@@ -111,14 +111,11 @@ extension ChangePlan {
         if let at, let expiry = context.caller.expiresAt, expiry <= at, !context.caller.isMember {
             self.warn([.tokenExpiresFirst(context.scheduledTime(expiry, of: organization))])
         }
-        if !draft.reminders.isEmpty {
-            let ended = Set(context.store.conflicts(in: organization, with: self.effects).map(\.id))
-            self.warn(draft.reminders.filter { !ended.contains($0.set) }.map(\.warning))
-        }
         self.conclude(
             draft.writes.map(\.part),
             leaving: run.store,
             proposer: terms.isProposal ? context.caller.actor : nil,
+            reminders: draft.reminders,
             // The author of a file learns of the losses in all its flags.
             flagsMax: draft.source == FilePlan.source ? .max : ChangeImpact.flagsMax,
             in: context
@@ -237,14 +234,32 @@ extension Command {
         guard case .updateFlag(_, _, let patch) = self else { return false }
         return !patch.fields.isDisjoint(with: FlagPatch.lists)
     }
+
+    /// Whether its basis is a revision of its flag, and not of a release or an experiment.
+    fileprivate var isBasedOnFlag: Bool {
+        switch self {
+        case .updateFlag, .archiveFlag, .setOverride, .removeOverride, .startRelease: true
+        case .tenancy(let command):
+            switch command.kind {
+            case .startExperiment, .changeOverrides: true
+            default: false
+            }
+        default: false
+        }
+    }
 }
 
 extension WriteRequest {
-    /// Refuses the revision of a flag that only an earlier schedule creates, which the log could not compare.
-    fileprivate func checkBasisOfFutureFlag(in store: FlagStore) throws(Status) {
-        guard case let object = self.part.object, object.kind == .flag, let place = self.part.place,
-            store.flag(place, FlagKey(object.subject)) == nil
+    /// Compares its basis with today's flag: the log does not get that far if the write needs an earlier schedule.
+    fileprivate func checkBasisOfFlag(in store: FlagStore) throws(Status) {
+        guard case let object = self.part.object, object.kind == .flag, let place = self.part.place
         else { return }
-        try ChangeTerms(basedOn: self.basedOn).checkBasis(of: object.phrase, changedAt: nil, by: "")
+        let flag = store.flag(place, FlagKey(object.subject))?.flag
+        guard flag == nil || self.command.isBasedOnFlag else { return }
+        try ChangeTerms(basedOn: self.basedOn).checkBasis(
+            of: object.phrase,
+            changedAt: flag?.revision,
+            by: flag?.updatedBy ?? ""
+        )
     }
 }

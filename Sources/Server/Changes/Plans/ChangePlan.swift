@@ -183,6 +183,7 @@ extension ChangePlan {
         _ asked: [ChangePart],
         leaving after: FlagStore,
         proposer: String?,
+        reminders: [Revision: Phrase] = [:],
         flagsMax: Int = ChangeImpact.flagsMax,
         in context: PlanningContext
     ) {
@@ -199,7 +200,12 @@ extension ChangePlan {
         self.checkSpelling(of: asked, in: context)
         if self.source == FilePlan.source { self.checkNewStops(leaving: after) }
         if asked.count == 1 { self.checkRestore(asked[0].command) }
-        self.checkWaitingChanges(against: asked, proposer: proposer, in: context)
+        self.checkWaitingChanges(
+            against: asked,
+            proposer: proposer,
+            reminders: reminders,
+            in: context
+        )
         self.effects = []
     }
 
@@ -222,6 +228,7 @@ extension ChangePlan {
     private mutating func checkWaitingChanges(
         against asked: [ChangePart],
         proposer: String?,
+        reminders: [Revision: Phrase],
         in context: PlanningContext
     ) {
         let organization = self.organization
@@ -239,7 +246,7 @@ extension ChangePlan {
         let effects = self.effects + intended.dueSteps
         intended.at = self.at
         intended.source = self.source
-        intended.proposer = proposer
+        (intended.proposer, intended.reminders) = (proposer, reminders)
         if let at = self.at {
             let stamp = WriteRequest(command: .openSession, isProposal: proposer != nil).stamp(
                 after: others,

@@ -14,6 +14,12 @@ extension RankedRow {
     /// Whether it is a rule without a name that turns the flag off for a group, and yields to no other.
     var isException: Bool { self.stopsGroup && self.own?.yieldsTo.isEmpty == true }
 
+    /// Whether it is a rule that turns the flag off, and that a person has named.
+    var isNamedStop: Bool {
+        guard self.isStop, !self.isMoved, let rule = self.own?.rule else { return false }
+        return rule.isNamed && !rule.isRearranged && !rule.isRolloutFallback
+    }
+
     /// Whether it is an exception, or a target that is off.
     var turnsOff: Bool { self.isException || self.form == .target && self.share == .none }
 

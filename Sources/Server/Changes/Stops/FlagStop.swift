@@ -32,7 +32,7 @@ enum FlagStop: Hashable {
 
 extension RankedRow {
     fileprivate var stops: [FlagStop] {
-        if self.isStop, let rule = self.own?.rule, rule.isNamed, !self.isMoved, !rule.isRearranged {
+        if self.isNamedStop, let rule = self.own?.rule {
             return [.rule(name: rule.id, rule.clauses.key)]
         }
         guard self.turnsOff else { return [] }

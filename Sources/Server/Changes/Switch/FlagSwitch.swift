@@ -22,6 +22,8 @@ struct FlagSwitch {
             case servingOthers
             /// It is an exception behind which a company cannot be stored.
             case passed(company: String)
+            /// It is a wider group, whose larger share the end of an exception would bring back.
+            case exceeding(RecipientRow)
         }
 
         let decider: Decider
@@ -41,9 +43,15 @@ struct FlagSwitch {
         return self.group.condition.listedField.flatMap(OverrideLevel.init(naming:))
     }
 
-    /// Its condition, or one for each ID that it puts into a list.
+    /// Its group with the plans of its companies, in which their users are.
+    var users: UserGroup {
+        let plans = self.plans.map { [Clause(attribute: "plan", .isIn, $0.map(Value.string))] }
+        return UserGroup(self.group.condition + (plans ?? []), at: self.group.share)
+    }
+
+    /// Its condition, or one for each user or company if it only lists those.
     var conditions: [[Clause]] {
-        self.listedLevel.map { level in
+        self.group.condition.listedField.flatMap(OverrideLevel.init(naming:)).map { level in
             self.group.condition[0].texts.map { [Clause](listing: $0, of: level.attribute) }
         } ?? [self.group.condition]
     }
@@ -122,7 +130,28 @@ struct FlagSwitch {
             }
             result.staying.append(row)
         }
+        if self.isOn, !self.isRollout, self.group.share < .all {
+            try self.checkShare(result, from: before)
+        }
         return result
+    }
+
+    /// Refuses a percentage that would mean nobody, or everybody whom an exception has stopped.
+    private func checkShare(_ result: Result, from before: Flag) throws(Obstacle) {
+        guard let outcome = result.outcome else { return }
+        if outcome.hasGains, self.conditions.contains(where: FlagShares(before).excepts),
+            let wider = result.flag.recipientRows.first(where: {
+                $0.group.share > self.group.share && $0.group.covers(self.group)
+            })
+        {
+            throw Obstacle(decider: .rollout, kind: .exceeding(wider))
+        }
+        // A list or a rule can have preceded an exception, which no share does.
+        guard outcome.hasLossesWithinShare,
+            let own = SwitchOutcome(turning: true, for: self.users, from: before, to: result.flag),
+            own.hasLossesWithinShare
+        else { return }
+        throw Obstacle(decider: own.opposing.first ?? .rollout)
     }
 
     /// Whether the order of the commands would decide whom the weights divide.
@@ -204,6 +233,24 @@ extension Flag {
             groups.restoreShares(of: FlagGroups(past))
         else { return nil }
         return groups.stored()
+    }
+
+    /// The flag without any users but those of its locks, which must be within the groups that it gets next.
+    func withoutUsers(
+        for groups: [UserGroup],
+        keepsLimit: Bool
+    ) throws(FlagSwitch.Obstacle) -> Flag {
+        var flag = self.withoutGroups(everything: true, keepsLimit: keepsLimit)
+        flag.targeting.overrides = self.targeting.overrides.filter {
+            $0.isLocked || !self.isOn($0.variation)
+        }
+        for lock in flag.targeting.overrides where self.isOn(lock.variation) {
+            guard let row = RecipientRow(.overrides([lock]), of: self),
+                !groups.contains(where: { $0.covers(row.group) })
+            else { continue }
+            throw FlagSwitch.Obstacle(decider: .overrides([lock]))
+        }
+        return flag
     }
 
     /// The flag without its percentages; with `everything`, also without the lists and rules that give it to anybody.

@@ -35,7 +35,7 @@ extension SwitchFlagRequest: ChangeSetRequest {
         let switches = try self.switches(on: flag, naming: wording.directory, context.store)
         let start =
             self.isOn
-            ? try self.start(from: flag, isBare: switches.isEmpty, in: place, wording, context)
+            ? try self.start(from: flag, for: switches, in: place, wording, context)
             : flag
         let isAlone = self.isOn && self.namesUsers && !flag.isServing && !self.isExclusive
         let results =
@@ -104,15 +104,14 @@ extension SwitchFlagRequest: ChangeSetRequest {
             draft.warnings += wording.warnings(about: switches, results, leaving: wanted)
         }
         draft.warnings += wording.warnings(aboutLimitsOf: switches, results, in: wanted)
+        if self.isOn, !self.isExclusive {
+            draft.warnings += wording.warnings(aboutNamedStopsOf: switches, results, in: wanted)
+        }
         if isAlone { draft.warnings += wording.warnings(aboutGroupsLostIn: wanted) }
         if !self.isOn, self.namesUsers {
             draft.warnings += wording.warnings(aboutRowsLostIn: wanted)
             if !self.terms.isLater {
-                draft.reminders = wording.warnings(
-                    aboutRepeated: switches,
-                    in: present.store,
-                    isOnlyRepeated: wanted == flag
-                )
+                draft.reminders = wording.warnings(aboutRepeated: switches, in: present.store)
             }
         }
         if let id = self.users.first(where: { $0.contains(" ") || $0.contains(";") }) {
@@ -278,7 +277,7 @@ extension SwitchFlagRequest: ChangeSetRequest {
         }
         // The store refuses other users for a completed flag, and names the way out.
         guard groups[0] == groups[1] || flag.status == .completed else {
-            let restored = try? self.start(from: flag, isBare: true, in: place, wording, context)
+            let restored = try? self.start(from: flag, for: [], in: place, wording, context)
             throw Self.refusal(
                 (self.terms.at.isEmpty ? Phrase.alsoForOthers : .alsoForOthersThen)(
                     self.key,
@@ -317,7 +316,7 @@ extension SwitchFlagRequest: ChangeSetRequest {
     /// The flag to which the named users are added; without any, the flag with its last users.
     private func start(
         from flag: Flag,
-        isBare: Bool,
+        for switches: [FlagSwitch],
         in place: EnvironmentID,
         _ wording: SwitchWording,
         _ context: PlanningContext
@@ -331,9 +330,16 @@ extension SwitchFlagRequest: ChangeSetRequest {
             let row = try history()?.rows.first { $0.before?.status != .rolledBack }
             throw Self.refusal(wording.rollback(row))
         }
-        guard isBare else {
-            return self.isExclusive
-                ? flag.withoutGroups(everything: true, keepsLimit: !self.namesUsers) : flag
+        guard switches.isEmpty else {
+            guard self.isExclusive else { return flag }
+            do throws(FlagSwitch.Obstacle) {
+                return try flag.withoutUsers(
+                    for: switches.map(\.group),
+                    keepsLimit: !self.namesUsers
+                )
+            } catch {
+                throw Self.refusal(wording.refusal(error))
+            }
         }
         guard flag.rollout == .none, !flag.isServing || !flag.isForAnybody else { return flag }
         var start = flag

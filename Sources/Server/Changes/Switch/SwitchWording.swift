@@ -96,26 +96,18 @@ struct SwitchWording {
     }
 
     /// Warnings about the waiting sets that end an exception which the flag had already: no merge sees that it was repeated.
-    ///
-    /// - Parameter isOnlyRepeated: whether nothing changes, so that the plan names the schedules.
-    func warnings(
-        aboutRepeated switches: [FlagSwitch],
-        in store: FlagStore,
-        isOnlyRepeated: Bool
-    ) -> [(set: Revision, warning: Phrase)] {
+    func warnings(aboutRepeated switches: [FlagSwitch], in store: FlagStore) -> [Revision: Phrase] {
         let repeated = switches.flatMap(\.conditions).filter(FlagShares(self.flag).excepts)
-        return store.waitingSets(ending: repeated, of: self.flag, in: self.place).compactMap {
-            set,
-            ended in
-            guard set.at == nil || !isOnlyRepeated else { return nil }
-            let warning = Phrase.endsExceptionLater(
+        var warnings: [Revision: Phrase] = [:]
+        for (set, ended) in store.waitingSets(ending: repeated, of: self.flag, in: self.place) {
+            warnings[set.id] = .endsExceptionLater(
                 set.id,
                 self.list(ended.map(RecipientRow.init(excepting:))),
                 set.state == .proposed
                     ? Phrase.rejectCommand(set.id, self.place) : .cancelCommand(set.id)
             )
-            return (set.id, warning)
         }
+        return warnings
     }
 
     /// The warnings about the overrides and named rules that an exception replaces, because its removal does not bring them back.
@@ -145,20 +137,46 @@ struct SwitchWording {
         let locks = zip(switches, results).filter { $0.0.listedLevel == .user }.flatMap(\.1.staying)
             .filter { $0.origin == .lock }
         if !locks.isEmpty { warnings.append(.lockHoldsUsers(wanted.key, self.list(locks))) }
-        guard wanted.isDivided, let last = switches.last, last.isOn, last.listedLevel == nil,
+        guard wanted.isDivided, let last = switches.last, last.isOn, last.listedLevel != .user,
             !last.isRollout, last.group.share == .all, !last.group.condition.isEmpty
         else { return warnings }
         let groups = FlagGroups(wanted)
         let isPilot = groups.ownRules.contains {
             wanted.share(of: $0.serve) == .all && last.group.condition.implies($0.clauses)
         }
-        if isPilot {
+        if isPilot || last.listedLevel == .company {
             warnings.append(.pilotIsNotDivided(wanted.key, wanted.onVariation))
         } else if wanted == self.flag, !groups.groups[0].condition.isSame(as: last.group.condition)
         {
             warnings.append(.groupIsDivided(wanted.key))
         }
         return warnings
+    }
+
+    /// The warnings about the named rules that are off, and that `on` deletes or puts a company before.
+    func warnings(
+        aboutNamedStopsOf switches: [FlagSwitch],
+        _ results: [FlagSwitch.Result],
+        in wanted: Flag
+    ) -> [Phrase] {
+        let companies = zip(switches, results).first {
+            $0.listedLevel == .company && $1.outcome?.hasGains != false
+        }
+        let kept = Set(wanted.targeting.rules.map(\.id))
+        return FlagRanking(self.flag).rows.compactMap { row in
+            guard row.isNamedStop, let rule = row.own?.rule, !rule.clauses.isEmpty else {
+                return nil
+            }
+            guard kept.contains(rule.id) else { return .replacesRule(wanted.key, rule.id) }
+            guard let (named, result) = companies, !rule.clauses.excludes(named.group.condition),
+                !result.staying.contains(where: { $0.group.condition == rule.clauses })
+            else { return nil }
+            return .companyPassesRule(
+                wanted.key,
+                rule.id,
+                self.list([row].recipientRows(of: self.flag))
+            )
+        }
     }
 
     /// The warning about the shares that a flag had while it was off, and that naming users ends.
@@ -225,23 +243,23 @@ struct SwitchWording {
         {
             return [.othersKeepFlag(key, Phrase.addOnly)]
         }
-        if switches.last?.isRollout == true, !asked.condition.isEmpty, self.flag.rollout == .all,
-            asked.share < .all
-        {
-            let pilot = RecipientRow(UserGroup(asked.condition, at: .all), .rollout)
-            return [.shareIsOfPilot(asked.share, self.list([pilot]), Phrase.useEverybody)]
-        }
-        let staying = results.flatMap(\.staying)
-        // The users of a company are those of its plan.
-        let plans = switches.last?.plans.map {
-            [Clause(attribute: "plan", .isIn, $0.map(Value.string))]
-        }
-        let users = UserGroup(asked.condition + (plans ?? []), at: asked.share)
-        if let row = staying.first(where: { users.condition.implies($0.group.condition) }) {
-            return [.exceptionDecides(key, self.list([row]), Phrase.removeException)]
-        }
+        let isRollout = switches.last?.isRollout == true
+        let users = switches.last?.users ?? asked
         let wider = wanted.recipientRows.first {
             $0.group.share > asked.share && $0.group.covers(users)
+        }
+        let own = self.list([RecipientRow(UserGroup(asked.condition, at: .all), .rollout)])
+        if isRollout, !asked.condition.isEmpty, asked.share < .all,
+            self.flag.rollout == .all || wider != nil
+        {
+            return [.shareIsOfPilot(asked.share, own, Phrase.useEverybody)]
+        }
+        if let row = results.flatMap(\.staying).first(where: {
+            users.condition.implies($0.group.condition)
+        }) {
+            return isRollout
+                ? [.shareIsOfException(asked.share, own, key, Phrase.useEverybody)]
+                : [.exceptionDecides(key, self.list([row]), Phrase.removeException)]
         }
         return wider.map { [.widerGroupDecides(asked.share, key, self.list([$0]))] } ?? []
     }
@@ -264,7 +282,7 @@ struct SwitchWording {
 
     /// The refusal that names an obstacle.
     func refusal(_ obstacle: FlagSwitch.Obstacle) -> Phrase {
-        if case .rollout = obstacle.decider, self.flag.isDivided {
+        if case (.rollout, .opposing) = (obstacle.decider, obstacle.kind), self.flag.isDivided {
             let main = RecipientRow(FlagGroups(self.flag).groups[0], .rollout)
             guard !main.isException else { return .weightsNeedSegment(self.flag.key) }
             return .weightsDivideOneGroup(self.flag.key, self.list([main]), Phrase.addOnly)
@@ -282,6 +300,8 @@ struct SwitchWording {
         return switch obstacle.kind {
         case .opposing: .standsAgainst(key, part)
         case .servingOthers: .wouldMoveOthers(key, part)
+        case .exceeding(let wider):
+            .exceptionHoldsMore(key, self.list([wider]), Phrase.removeException)
         case .passed(let company):
             .passesException(key, part, key, self.flag.onVariation, company, self.place)
         }

@@ -268,6 +268,24 @@ extension Phrase {
         es:
             "esto no le da el flag {0} a nadie mientras esté apagado para {1}; para cambiarlo, {2}"
     )
+    static let exceptionHoldsMore = Phrase(
+        en:
+            "flag {0} was not changed: without their exception, more of these users would get it, because it is on for {1}; to accept that, {2}",
+        es:
+            "el flag {0} no cambió: sin su excepción, lo recibirían más de estos usuarios, porque está encendido para {1}; para aceptarlo, {2}"
+    )
+    static let shareIsOfException = Phrase(
+        en:
+            "{0} % is the new share of {1}, who get flag {2} when their exception ends; for a share of all users, {3}",
+        es:
+            "el {0} % es el nuevo porcentaje de {1}, que recibirán el flag {2} cuando termine su excepción; para un porcentaje de todos los usuarios, {3}"
+    )
+    static let companyPassesRule = Phrase(
+        en:
+            "a company goes before the rule {1} of flag {0}, which turns it off for {2}; 'flag off' for them would hold in the company too",
+        es:
+            "una empresa va antes de la regla {1} del flag {0}, que lo apaga para {2}; 'flag off' para ellos valdría también en la empresa"
+    )
     static let passesException = Phrase(
         en:
             "flag {0} was not changed: {1} could not apply within the company; to give the flag to all its users, run 'bandera flag override set {2} {3} --for company={4} -e {5}'",
