@@ -73,7 +73,15 @@ extension FlagStore {
                     && before.release(id, of: organization).flatMap(before.obstacle) == nil
             }
         }
-        guard let objects = effects.objectsConcerned else { return added(about: nil) }
+        guard var objects = effects.objectsConcerned else { return added(about: nil) }
+        // A review also depends on the segments that its flags use, although it does not name them.
+        for case .segment(let place, let segment) in effects {
+            objects.formUnion(
+                self.flags(reachedFrom: [.segment(segment.key)], in: place).map {
+                    ChangedObject(.flag, $0.rawValue, in: place.environment)
+                }
+            )
+        }
         let found = added(about: objects)
         // Schedules of other objects can build on one that no longer runs.
         let waiting = self.changeSets.claims[organization] ?? [:]

@@ -64,7 +64,14 @@ struct ProtectedChanges: Sendable {
         let time = try ScheduledTime(request.terms.at, of: owner, in: context)?.time
         for stored in context.store.schedules(of: owner) {
             if let time, let at = stored.set.at, at <= time { continue }
-            for part in stored.parts { self.searches[part.object]?.take(part, of: stored.set.id) }
+            for part in stored.parts where self.searches[part.object] != nil {
+                for command in part.command.singleChanges {
+                    self.searches[part.object]?.take(
+                        context.store.statingAudience(command),
+                        of: stored.set.id
+                    )
+                }
+            }
         }
     }
 
@@ -134,20 +141,14 @@ private struct Search {
         !self.open.isEmpty || self.stops?.isOpen == true || self.ids?.isOpen == true
     }
 
-    /// Protects the fields that a scheduled part gives the file's value.
-    mutating func take(_ part: ChangePart, of set: Revision) {
-        for command in part.command.singleChanges {
-            guard let (names, document) = command.statedFields else { continue }
-            let later = ObjectFields(document)
-            // A removal says nothing about fields.
-            var stated = document == .null ? [ObjectFields.existence] : names ?? Array(self.open)
-            // An audience that moves to the rules is not emptied.
-            if case .updateFlag(_, _, let patch) = command, patch.hasGroupRules {
-                stated.removeAll { ObjectFields.audienceNames.contains($0) && later[$0] == nil }
-            }
-            for name in stated where self.open.contains(name) && later[name] == self.wanted[name] {
-                self.decide(name, .scheduled(set))
-            }
+    /// Protects the fields that a scheduled command gives the file's value.
+    mutating func take(_ command: Command, of set: Revision) {
+        guard let (names, document) = command.statedFields else { return }
+        let later = ObjectFields(document)
+        // A removal says nothing about fields.
+        let stated = document == .null ? [ObjectFields.existence] : names ?? Array(self.open)
+        for name in stated where self.open.contains(name) && later[name] == self.wanted[name] {
+            self.decide(name, .scheduled(set))
         }
     }
 
@@ -179,6 +180,26 @@ private struct Search {
     private mutating func decide(_ name: String, _ cause: DriftCause?) {
         self.open.remove(name)
         self.causes[name] = cause
+    }
+}
+
+extension FlagStore {
+    /// A command as a file would state it: with the new lists of the rollout's group as its audience, although rules store them.
+    fileprivate func statingAudience(_ command: Command) -> Command {
+        guard case .updateFlag(let place, let key, var patch) = command, patch.hasGroupRules,
+            let present = self.flag(place, key)?.flag
+        else { return command }
+        var flag = present
+        patch.fill(&flag.definition)
+        let (old, new) = (present.rolloutAudience, flag.rolloutAudience)
+        let stated = { (list: KeyPath<Audience, [String]>) in
+            let ids = new[keyPath: list]
+            return ids.isEmpty || ids == old[keyPath: list] && flag.audience[keyPath: list].isEmpty
+                ? nil : ids
+        }
+        (patch.plans, patch.roles) = (stated(\.plans), stated(\.roles))
+        (patch.companies, patch.regions) = (stated(\.companies), stated(\.regions))
+        return .updateFlag(place, key, patch)
     }
 }
 

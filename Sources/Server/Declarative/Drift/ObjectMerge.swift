@@ -177,7 +177,7 @@ struct ObjectMerge {
                 since: digests,
                 keeping: self.causes
             )
-        else { return }
+        else { return self.noteLostAudience(among: digests.keys, of: flag) }
         self.merged = merge.document
         let result = ObjectFields(merge.document)
         for name in digests.keys {
@@ -190,6 +190,18 @@ struct ObjectMerge {
         self.warnings.append(
             .elementChangedOnBothSides(self.object.phrase(naming: merge.contested))
         )
+    }
+
+    /// Reports the end of an audience that rules store as a group, which only a merge could write.
+    private mutating func noteLostAudience(among names: some Sequence<String>, of flag: Flag?) {
+        let lost = names.filter { name in
+            ObjectFields.audienceNames.contains(name) && self.live[name] == self.wanted[name]
+                && self.base?.matches(name, in: self.file) == false
+        }
+        guard !lost.isEmpty, flag?.hasGroupRules == true, flag?.audience.isEverybody == true else {
+            return
+        }
+        self.warnings.append(.audienceIsGroup(self.object.phrase(naming: lost.sorted())))
     }
 
     /// Notes what becomes of the lists of an edited object, for its schedules.

@@ -27,6 +27,12 @@ extension Phrase {
         es:
             "drift en {0}: lo que apagó la revisión {1} sigue apagado; para cambiarlo, usa 'flag on' para los mismos usuarios, o bien overwrite"
     )
+    static let audienceIsGroup = Phrase(
+        en:
+            "{0}: not applied, because that audience is now one of several groups; use 'flag on' for the users that you mean",
+        es:
+            "{0}: no se aplicó, porque esa audiencia es ahora uno de varios grupos; usa 'flag on' para los usuarios que quieras"
+    )
     static let driftOfEmergency = Phrase(
         en:
             "drift in {0}: not applied, because the flag was rolled back; to release it again, reopen it and then use overwrite",

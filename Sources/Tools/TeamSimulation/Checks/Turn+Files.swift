@@ -113,6 +113,9 @@ extension Turn {
             let isOwnGroup = base.earlierPlans.isEmpty && old.groupPlans.contains(base.entry.plans)
             return self.expect(
                 new.groupPlans.contains(entry.plans)
+                    // An experiment ties its groups together.
+                    || old.experiment != nil
+                        && self.answer?.mentions("one of several groups") == true
                     || !isOwnGroup && (entry.plans.isEmpty || new.definition != old.definition),
                 .source,
                 "git changed the plans of \(id), and no group has them"

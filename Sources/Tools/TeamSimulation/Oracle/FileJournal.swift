@@ -20,7 +20,10 @@ struct FileJournal {
             if let old, old.entry.plans == self.entry.plans {
                 (self.earlierPlans, self.isPending) = (old.earlierPlans, old.isPending)
             } else if turn.done == nil {
-                self.earlierPlans = (old?.earlierPlans ?? []) + [old?.entry.plans ?? present ?? []]
+                self.earlierPlans =
+                    (old?.earlierPlans ?? []) + [
+                        old?.entry.plans ?? Set(turn.before.flag(id)?.audience.plans ?? [])
+                    ]
                 self.isPending =
                     self.earlierPlans.count == 1 && turn.answer?.body["drift"].items == []
                     && turn.answer?.body["state"] != "unchanged"
@@ -73,8 +76,8 @@ struct FileJournal {
             // A scheduled creation takes the edits.
             let isAmended =
                 turn.after.flag(id)?.isArchived != false
-                && turn.after.store.schedules(of: "acme").contains {
-                    $0.set.id > turn.before.store.applied && $0.set.flags.contains(id.key)
+                && turn.after.store.changeSets(of: "acme").contains {
+                    $0.at != nil && $0.id > turn.before.store.applied && $0.flags.contains(id.key)
                 }
             guard call.hasSource, !isLeftOut || isAmended else { continue }
             let old = self.bases[id]
