@@ -76,9 +76,11 @@ struct FileJournal {
             // A scheduled creation takes the edits.
             let isAmended =
                 turn.after.flag(id)?.isArchived != false
-                && turn.after.store.changeSets(of: "acme").contains {
-                    $0.at != nil && $0.id > turn.before.store.applied && $0.flags.contains(id.key)
-                }
+                && (answer.mentions("(\(id.key)) cannot be scheduled again")
+                    || turn.after.store.changeSets(of: "acme").contains {
+                        $0.at != nil && $0.id > turn.before.store.applied
+                            && $0.flags.contains(id.key)
+                    })
             guard call.hasSource, !isLeftOut || isAmended else { continue }
             let old = self.bases[id]
             var base = Base(
