@@ -114,6 +114,25 @@ struct FileStopTests {
         #expect(try edit()["state"] == "unchanged")
     }
 
+    @Test func aScheduledListIsNotWrittenEarlyBesideAStop() throws {
+        try self.apply()
+        try self.admin.run("flag off pay --role GUEST")
+        try self.apply("--at 2h", rules: "'plan in A, B'")
+        #expect(try self.apply(rules: "'plan in A, B'")["drift"].each("cause") == ["scheduled"])
+        #expect(try self.served("--user eva --plan B") == [false])
+    }
+
+    @Test func theGroupsStayWhileTheAudienceOfAFileWaits() throws {
+        for command in [
+            "create pay", "on pay --plan A", "on pay --plan B", "on pay 50% --plan C --at 2h",
+        ] {
+            try self.admin.run("flag \(command)")
+        }
+        let file = "flags: [{key: pay, target_plans: [C]}]\nignore: [state]"
+        _ = try self.admin.command("apply -f -", input: file)
+        #expect(try self.served("--user u --plan D") == [false])
+    }
+
     @Test func aSourceEndsANamedRuleThatItHasTakenOver() throws {
         let rules = "'incident: company in bank -> off', 'plan in A'"
         try self.apply("--source git")

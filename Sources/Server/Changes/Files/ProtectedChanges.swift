@@ -44,6 +44,8 @@ struct ProtectedChanges: Sendable {
                 open: ObjectFields(change.before).written(by: wanted)
             )
             if object.kind == .flag, let flag = context.store.flag(place, FlagKey(object.subject)) {
+                search.replacesGroups =
+                    flag.flag.hasGroupRules && search.open.contains(Search.rules)
                 search.stops = StopSearch(
                     from: flag.flag,
                     to: try? FlagDefinition(document: change.after),
@@ -106,12 +108,18 @@ struct ProtectedChanges: Sendable {
             let whole = ObjectFields.existence
             if search.isArchived, search.open.contains(whole) { return [whole: .archived] }
             if let cause = search.causes[whole] { return [whole: cause] }
-            return search.causes.isEmpty ? nil : search.causes
+            var causes = search.causes
+            // Without both its audience and its groups, a flag would be for everybody.
+            if search.replacesGroups, causes[Search.rules] == nil {
+                causes[Search.rules] = ObjectFields.audienceNames.compactMap { causes[$0] }.first
+            }
+            return causes.isEmpty ? nil : causes
         }
         return Protection(
             causes,
             stops: searches.compactMapValues(\.stops),
-            segments: searches.compactMapValues(\.ids)
+            segments: searches.compactMapValues(\.ids),
+            scheduled: searches.mapValues(\.scheduled)
         )
     }
 
@@ -126,13 +134,19 @@ struct ProtectedChanges: Sendable {
 
 /// The search for one object.
 private struct Search {
+    static let rules = Flag.Field.rules.rawValue
+
     let wanted: ObjectFields
     let exported: Revision
     let isArchived: Bool
     /// The fields that differ, and that are not decided yet.
     var open: Set<String>
+    /// Whether the file changes rules that store groups.
+    var replacesGroups = false
     var stops: StopSearch?
     var ids: SegmentStopSearch?
+    /// The schedules of other lists than the file's, by the name and the JSON of each.
+    var scheduled: [[String]: Revision] = [:]
     /// The fields whose last change was a rollback or an undo, with its revision.
     var takenBack: [String: Revision] = [:]
     var causes: [String: DriftCause] = [:]
@@ -147,8 +161,12 @@ private struct Search {
         let later = ObjectFields(document)
         // A removal says nothing about fields.
         let stated = document == .null ? [ObjectFields.existence] : names ?? Array(self.open)
-        for name in stated where self.open.contains(name) && later[name] == self.wanted[name] {
-            self.decide(name, .scheduled(set))
+        for name in stated where self.open.contains(name) {
+            if later[name] == self.wanted[name] {
+                self.decide(name, .scheduled(set))
+            } else if self.stops != nil, let value = later[name], ObjectFields.isList(name) {
+                self.scheduled[[name, value]] = set
+            }
         }
     }
 

@@ -10,13 +10,16 @@ struct Protection: Sendable {
     private var stops: [ChangedObject: StopSearch]
     /// By the segment that is stored.
     private var segments: [ChangedObject: SegmentStopSearch]
+    /// The schedules of a flag's lists, by the name and the JSON of each.
+    private var scheduled: [ChangedObject: [[String]: Revision]]
 
     init(
         _ causes: DriftCauses = [:],
         stops: [ChangedObject: StopSearch] = [:],
-        segments: [ChangedObject: SegmentStopSearch] = [:]
+        segments: [ChangedObject: SegmentStopSearch] = [:],
+        scheduled: [ChangedObject: [[String]: Revision]] = [:]
     ) {
-        self.causes = causes
+        (self.causes, self.scheduled) = (causes, scheduled)
         // An object that is left out has no other drift.
         self.stops = stops.filter {
             !$1.found.isEmpty && causes[$0]?[ObjectFields.existence] == nil
@@ -38,7 +41,11 @@ struct Protection: Sendable {
     /// Leaves the named rules and the IDs of some objects to a source, which knows whether its files have removed them.
     func leaving(_ known: Set<ChangedObject>) -> Protection {
         var rest = self
-        for object in known { rest.stops[object] = self.stops[object]?.withoutNamedRules }
+        for object in known {
+            (rest.stops[object], rest.scheduled[object]) = (
+                self.stops[object]?.withoutNamedRules, nil
+            )
+        }
         rest.segments = self.segments.filter {
             !known.contains(ChangedObject(.segment, $1.wholeKey, in: $0.environment))
         }
@@ -66,7 +73,17 @@ struct Protection: Sendable {
         guard let search = self.stops[object] else { return [:] }
         let given = Flag(unstored: flag).stops
         flag.keep(Set(search.found.keys), of: search.present, against: search.other, kept: kept)
-        return search.causes { $0.isInList && given[$0] == nil }
+        var causes = search.causes { $0.isInList && given[$0] == nil }
+        // A schedule of the same files has these stops too.
+        let result = ObjectFields(flag.document)
+        for name in causes.keys {
+            guard let set = result[name].flatMap({ self.scheduled[object]?[[name, $0]] }),
+                let field = Flag.Field(rawValue: name)
+            else { continue }
+            flag.take(field, from: search.present.definition)
+            causes[name] = .scheduled(set)
+        }
+        return causes
     }
 
     /// The same for a flag whose lists were merged, and can lack a stop only where both sides have changed one element.
