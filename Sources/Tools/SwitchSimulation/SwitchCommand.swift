@@ -43,11 +43,11 @@ package struct SwitchCommand {
             || !self.ids(of: "company").isEmpty && !other.ids(of: "plan").isEmpty
     }
 
-    /// Whether its group is a part of a wider one that the flag's weights divide already, where it keeps no share of its own.
+    /// Whether its group becomes a part of another one that the flag's weights divide already, and keeps no share of its own.
     func isWithinWeights(of flag: Flag) -> Bool {
-        let main = FlagGroups(flag).groups[0]
+        let (main, own) = (FlagGroups(flag).groups[0], UserGroup(self.clauses, at: self.share))
         return !flag.targeting.weights.isEmpty && !self.clauses.isEmpty
-            && main.covers(UserGroup(self.clauses, at: self.share))
+            && (main.covers(own) || main.joined(with: own) != nil)
             && !main.condition.isSame(as: self.clauses)
     }
 

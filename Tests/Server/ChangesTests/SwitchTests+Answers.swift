@@ -46,6 +46,31 @@ extension SwitchTests {
         #expect(warnings[3].contains("already in the rollout"))
     }
 
+    @Test func aWiderShareNamesTheGroupThatItReplaces() throws {
+        try self.run("on dark 50% --plan PREMIUM", "on dark 10% --everybody")
+        #expect(try self.admin.output("flag on dark 60% --everybody -o table").contains("PREMIUM"))
+    }
+
+    @Test func aPilotOfASplitIsToldItsOwnVariation() throws {
+        try self.run(
+            "create ab --values old,a,b --weight a=50 --weight b=50 --on",
+            "override set ab b --for company=globex"
+        )
+        #expect(try self.admin.command("flag on ab --company globex").error.contains("users get b"))
+    }
+
+    @Test func anEmptyAudienceSaysThatTheGroupsStay() throws {
+        try self.run("on dark --plan PREMIUM", "on dark --region MX")
+        let answer = try self.admin.command("flag update dark --target-plans", [""])
+        #expect(answer.error.contains("no audience to remove"))
+    }
+
+    @Test func aSmallShareDoesNotBringAnotherGroupBack() throws {
+        try self.run("on dark 80% --region MX", "off dark --plan PREMIUM")
+        #expect(try self.refusal("on dark 10% --plan PREMIUM").contains("region in MX"))
+        try self.run("on dark 80% --plan PREMIUM")
+    }
+
     @Test func onlyLeavesALock() throws {
         try self.run("on dark", "override set dark on --for company=globex --locked")
         #expect(try self.refusal("on dark --plan PREMIUM --only").contains("override"))

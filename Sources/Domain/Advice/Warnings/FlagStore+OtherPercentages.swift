@@ -14,18 +14,11 @@ extension FlagStore {
             return isIdle
                 ? [.audienceHasNoShare(flag.key, Phrase.condition(flag.audience.clauses))] : []
         case .updateFlag(let environment, let key, let patch):
-            let limits = [patch.plans, patch.roles, patch.companies, patch.regions].contains {
-                $0?.isEmpty == false
-            }
-            guard limits || patch.rollout != nil || patch.rules != nil || patch.weights != nil,
-                let flag = self.flag(environment, key)?.flag
-            else { return [] }
+            guard let flag = self.flag(environment, key)?.flag else { return [] }
             if let group = flag.undividedGroup(after: patch) {
                 return [.groupIsUndivided(key, Phrase.condition(group), flag.onVariation)]
             }
-            if limits, flag.hasGroupRules, flag.limitsOthers(after: patch) {
-                return [.audienceLimitsGroups(key)]
-            }
+            if let warning = flag.groupWarning(aboutAudienceOf: patch) { return [warning] }
             guard patch.rollout != nil || patch.rules != nil else { return [] }
             guard patch.rules == nil else { return flag.audienceWarnings(about: patch) }
             return patch.weights == nil
@@ -56,16 +49,25 @@ extension FlagStore {
 extension Flag {
     private static let groupWarningsMax = 3
 
-    /// Whether a patch gives it another audience, which limits more than the rollout's group.
-    fileprivate func limitsOthers(after patch: FlagPatch) -> Bool {
+    /// Warns if an audience limits more than the rollout's group, or if the lists that a patch empties have become groups.
+    fileprivate func groupWarning(aboutAudienceOf patch: FlagPatch) -> Phrase? {
+        guard !patch.fields.isDisjoint(with: Flag.audienceFields), self.hasGroupRules else {
+            return nil
+        }
         var edited = self
         patch.fill(&edited.definition)
+        guard !edited.audience.isEverybody else {
+            let isIdle = self.audience.isEverybody && patch.fields.isSubset(of: Flag.audienceFields)
+            return isIdle ? .audienceBecameGroups(self.key) : nil
+        }
         guard edited.audience != self.audience,
             patch.rules == nil || edited.hasGroupRules || FlagGroups(self).ownRules == patch.rules
-        else { return false }
+        else { return nil }
         let groups = FlagGroups(edited)
-        return !groups.others.isEmpty
+        let hasOthers =
+            !groups.others.isEmpty
             || groups.ownRules.contains { edited.share(of: $0.serve) > .none }
+        return hasOthers ? .audienceLimitsGroups(self.key) : nil
     }
 
     /// The condition of a group that a rule serves, if a patch gives the flag its first weights.

@@ -36,6 +36,12 @@ extension Phrase {
         es:
             "la audiencia también limita los demás grupos y las reglas del flag {0}; para agregar usuarios sin eso, enciende el flag para ellos"
     )
+    static let audienceBecameGroups = Phrase(
+        en:
+            "flag {0} has no audience to remove: each of its groups and rules has its own condition; to add users, turn the flag on for them",
+        es:
+            "el flag {0} no tiene audiencia que quitar: cada uno de sus grupos y reglas tiene su propia condición; para agregar usuarios, enciende el flag para ellos"
+    )
     static let groupIsUndivided = Phrase(
         en: "the weights of flag {0} divide only the rollout's own group; where {1}, users get {2}",
         es:

@@ -22,7 +22,7 @@ struct FlagSwitch {
             case servingOthers
             /// It is an exception behind which a company cannot be stored.
             case passed(company: String)
-            /// It is a wider group, whose larger share the end of an exception would bring back.
+            /// It is another group, whose larger share the end of an exception would bring back.
             case exceeding(RecipientRow)
         }
 
@@ -136,12 +136,16 @@ struct FlagSwitch {
         return result
     }
 
-    /// Refuses a percentage that would mean nobody, or everybody whom an exception has stopped.
+    /// Refuses a percentage that an exception would turn into nobody, or whose end would bring a larger one back.
     private func checkShare(_ result: Result, from before: Flag) throws(Obstacle) {
         guard let outcome = result.outcome else { return }
         if outcome.hasGains, self.conditions.contains(where: FlagShares(before).excepts),
-            let wider = result.flag.recipientRows.first(where: {
-                $0.group.share > self.group.share && $0.group.covers(self.group)
+            let wider = result.flag.recipientRows.first(where: { row in
+                let field = row.group.condition.listedField
+                return row.group.share > self.group.share
+                    && !row.group.condition.excludes(self.users.condition)
+                    && ![.list, .lock].contains(row.origin)
+                    && field.flatMap(OverrideLevel.init(naming:)) == nil
             })
         {
             throw Obstacle(decider: .rollout, kind: .exceeding(wider))

@@ -137,16 +137,16 @@ struct SwitchWording {
         let locks = zip(switches, results).filter { $0.0.listedLevel == .user }.flatMap(\.1.staying)
             .filter { $0.origin == .lock }
         if !locks.isEmpty { warnings.append(.lockHoldsUsers(wanted.key, self.list(locks))) }
-        guard wanted.isDivided, let last = switches.last, last.isOn, last.listedLevel != .user,
+        guard wanted.isDivided, let last = switches.last, last.isOn,
             !last.isRollout, last.group.share == .all, !last.group.condition.isEmpty
         else { return warnings }
-        let groups = FlagGroups(wanted)
-        let isPilot = groups.ownRules.contains {
-            wanted.share(of: $0.serve) == .all && last.group.condition.implies($0.clauses)
+        let row = wanted.recipientRows.first {
+            last.group.condition.implies($0.group.condition)
         }
-        if isPilot || last.listedLevel == .company {
-            warnings.append(.pilotIsNotDivided(wanted.key, wanted.onVariation))
-        } else if wanted == self.flag, !groups.groups[0].condition.isSame(as: last.group.condition)
+        if let variation = row?.variation {
+            warnings.append(.pilotIsNotDivided(wanted.key, variation))
+        } else if wanted == self.flag, let row, row.origin == .rollout,
+            !row.group.condition.isSame(as: last.group.condition)
         {
             warnings.append(.groupIsDivided(wanted.key))
         }
@@ -261,7 +261,12 @@ struct SwitchWording {
                 ? [.shareIsOfException(asked.share, own, key, Phrase.useEverybody)]
                 : [.exceptionDecides(key, self.list([row]), Phrase.removeException)]
         }
-        return wider.map { [.widerGroupDecides(asked.share, key, self.list([$0]))] } ?? []
+        // The users of an unknown company can all be in the plan of an exception.
+        let mayBeStopped =
+            asked.condition.listedField == "company" && switches.last?.plans == nil
+            && results.flatMap(\.staying).contains { $0.group.condition.listedField == "plan" }
+        guard let wider, !mayBeStopped else { return [] }
+        return [.widerGroupDecides(asked.share, key, self.list([wider]))]
     }
 
     /// The users that a flag would have if it were on.
@@ -319,16 +324,17 @@ struct SwitchWording {
             return (isLater ? Phrase.willBeOffFor : .isOffFor)(key, who, place)
         }
         let sentence = (isLater ? Phrase.willBeOnFor : .isOnFor)(key, who, place)
-        if let was = first.was, was > .none {
-            return new.qualifying(self.comparing(sentence, with: .verbatim("\(was) %"), isLater))
-        }
         // A wider share replaces the groups that it covers, which a later, lower one does not bring back.
         let absorbed = self.flag.recipientRows.groups(lackingIn: wanted).filter {
             (first.row.group.share < .all || $0.group.share == .all)
                 && first.row.group.covers($0.group)
+                && !$0.group.condition.isSame(as: first.row.group.condition)
+        }
+        if let was = first.was, was > .none, absorbed.isEmpty {
+            return new.qualifying(self.comparing(sentence, with: .verbatim("\(was) %"), isLater))
         }
         if hasLosses || !absorbed.isEmpty {
-            let was = hasLosses ? old.who : self.list(absorbed)
+            let was = hasLosses || first.was ?? .none > .none ? old.who : self.list(absorbed)
             return new.qualifying(self.comparing(sentence, with: was, isLater))
         }
         return new.qualifying(
