@@ -117,6 +117,8 @@ extension LaunchTests {
             "flag on pay --plan A",
             "flag off pay --company globex"
         )
+        #expect(try self.admin.refusal("flag on pay 30% --company globex").contains("plan in A"))
+        try self.run("flag remove-exception pay --company globex")
         #expect(
             try self.admin.command("flag on pay 30% --company globex").error.contains(
                 "more than 30 %"

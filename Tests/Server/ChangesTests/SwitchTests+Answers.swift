@@ -71,6 +71,24 @@ extension SwitchTests {
         try self.run("on dark 80% --plan PREMIUM")
     }
 
+    @Test(arguments: [("MX,CO", "MX"), ("MX", "MX,CO")])
+    func aSmallShareDoesNotEndAPartOfAnException(stopped: String, named: String) throws {
+        try self.run("on dark", "off dark --region \(stopped)")
+        #expect(try self.refusal("on dark 5% --region \(named)").contains("remove-exception"))
+    }
+
+    @Test func aSmallShareDoesNotBringAStoppedPilotBack() throws {
+        try self.run("on dark --company globex", "off dark --region MX")
+        #expect(try self.refusal("on dark 5% --region MX").contains("Globex"))
+    }
+
+    @Test func aPilotKeepsTheFlagInAShareOfSeveralCompanies() throws {
+        try self.run("on dark --company globex", "on dark 0.001% --company globex,hooli")
+        #expect(try self.gets("--company globex") && !self.gets("--company hooli"))
+        try self.run("on dark --company globex,hooli", "on dark 0.001% --company globex,hooli")
+        #expect(try !self.gets("--company globex"))
+    }
+
     @Test func onlyLeavesALock() throws {
         try self.run("on dark", "override set dark on --for company=globex --locked")
         #expect(try self.refusal("on dark --plan PREMIUM --only").contains("override"))

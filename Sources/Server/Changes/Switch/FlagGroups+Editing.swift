@@ -6,7 +6,9 @@ internal import Merging
 /// The edits of the switch to groups.
 extension FlagGroups {
     /// Gives a group its share, in place of its earlier one and of its exception.
-    mutating func add(_ asked: UserGroup) {
+    ///
+    /// - Parameter keepsLists: whether its companies stay in the rules that give the flag to all their users.
+    mutating func add(_ asked: UserGroup, keepsLists: Bool = false) {
         var group = asked
         let isControlled = self.flag.isControlled
         let hasWeights = !self.flag.targeting.weights.isEmpty && self.main.share > .none
@@ -21,7 +23,7 @@ extension FlagGroups {
             self.rules[index].rule.id += Rule.rolloutConditionSuffix
         }
         self.removeException(for: asked.condition)
-        self.removeRules(replacedBy: asked)
+        self.removeRules(replacedBy: asked, keepsLists: keepsLists)
         self.others.removeAll { group.covers($0) || $0.condition.isSame(as: group.condition) }
         let isWhole = self.rules.contains {
             asked.share == .all && self.flag.share(of: $0.rule.serve) == .all
@@ -150,7 +152,7 @@ extension FlagGroups {
     }
 
     /// Removes the group's larger share, and the percentages of earlier versions that it covers.
-    private mutating func removeRules(replacedBy asked: UserGroup) {
+    private mutating func removeRules(replacedBy asked: UserGroup, keepsLists: Bool) {
         var isLast = self.flag.targeting.weights.isEmpty
         for (index, own) in self.rules.enumerated().reversed() {
             let (rule, group) = (own.rule, self.group(of: own.rule))
@@ -160,7 +162,7 @@ extension FlagGroups {
                 $0.listedField == "company"
             }
             let isReplaced: Bool
-            if listsCompanies, group.share == .all, asked.share < .all {
+            if listsCompanies, !keepsLists, group.share == .all, asked.share < .all {
                 let rest = rule.without(asked.condition[0].values)
                 self.rules[index].rule = rest ?? rule
                 isReplaced = rest == nil

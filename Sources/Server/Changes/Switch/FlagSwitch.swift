@@ -77,15 +77,23 @@ struct FlagSwitch {
             groups.putAboveRules(groups.main.condition, passesLimits: false)
             return groups.stored()
         }
+        // Together with others, a named company or plan is in another group, whose share takes nothing from it.
+        let parts =
+            condition.listedField.map { field in
+                condition[0].texts.map { [Clause](listing: $0, of: field) }
+            } ?? []
+        let keepsLists =
+            share < .all && parts.count > 1
+            && parts.map(FlagShares(present).share).contains { $0 < .all }
         if let field = condition.listedField {
             flag.unlist(condition[0].texts, of: field) {
-                share < .all || present.isOn($0) != self.isOn
+                share < .all && !keepsLists || present.isOn($0) != self.isOn
             }
         }
         let level = self.listedLevel
         if self.isOn, level == nil {
             var groups = FlagGroups(flag)
-            groups.add(self.group)
+            groups.add(self.group, keepsLists: keepsLists)
             flag = groups.stored(isMeasured: flag.isDivided && groups.groups[0] == self.group)
         }
         var ranking = FlagRanking(flag)
@@ -139,16 +147,23 @@ struct FlagSwitch {
     /// Refuses a percentage that an exception would turn into nobody, or whose end would bring a larger one back.
     private func checkShare(_ result: Result, from before: Flag) throws(Obstacle) {
         guard let outcome = result.outcome else { return }
-        if outcome.hasGains, self.conditions.contains(where: FlagShares(before).excepts),
-            let wider = result.flag.recipientRows.first(where: { row in
-                let field = row.group.condition.listedField
-                return row.group.share > self.group.share
+        if outcome.hasGains, FlagShares(before).hasExceptions(beyond: FlagShares(result.flag)) {
+            // Of the named users and companies, an exception has stopped only those that are stored behind it.
+            let stopped = Set(
+                before.targeting.rules.compactMap(\.movedList).map(\.field).filter {
+                    ![$0, "plan"].contains(self.group.condition.listedField)
+                }
+            )
+            let larger = result.flag.recipientRows.filter { row in
+                let field = row.group.condition.listedField ?? ""
+                let isNamed =
+                    OverrideLevel(naming: field) != nil || [.list, .lock].contains(row.origin)
+                return row.group.share > self.group.share && (!isNamed || stopped.contains(field))
                     && !row.group.condition.excludes(self.users.condition)
-                    && ![.list, .lock].contains(row.origin)
-                    && field.flatMap(OverrideLevel.init(naming:)) == nil
-            })
-        {
-            throw Obstacle(decider: .rollout, kind: .exceeding(wider))
+            }
+            if let row = larger.first(where: { $0.group.covers(self.users) }) ?? larger.first {
+                throw Obstacle(decider: .rollout, kind: .exceeding(row))
+            }
         }
         // A list or a rule can have preceded an exception, which no share does.
         guard outcome.hasLossesWithinShare,

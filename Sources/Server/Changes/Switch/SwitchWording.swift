@@ -249,10 +249,11 @@ struct SwitchWording {
             $0.group.share > asked.share && $0.group.covers(users)
         }
         let own = self.list([RecipientRow(UserGroup(asked.condition, at: .all), .rollout)])
-        if isRollout, !asked.condition.isEmpty, asked.share < .all,
-            self.flag.rollout == .all || wider != nil
-        {
-            return [.shareIsOfPilot(asked.share, own, Phrase.useEverybody)]
+        if isRollout, !asked.condition.isEmpty, asked.share < .all {
+            if wider != nil { return [.rolloutIsCovered(key, own, Phrase.useEverybody)] }
+            if self.flag.rollout == .all {
+                return [.shareIsOfPilot(asked.share, own, Phrase.useEverybody)]
+            }
         }
         if let row = results.flatMap(\.staying).first(where: {
             users.condition.implies($0.group.condition)

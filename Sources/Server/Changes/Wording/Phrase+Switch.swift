@@ -274,6 +274,12 @@ extension Phrase {
         es:
             "el flag {0} no cambió: sin su excepción, lo recibirían más de estos usuarios, porque está encendido para {1}; para aceptarlo, {2}"
     )
+    static let rolloutIsCovered = Phrase(
+        en:
+            "the rollout of flag {0} is for {1}, where more users have it already; for a share of all users, {2}",
+        es:
+            "el rollout del flag {0} es para {1}, donde más usuarios ya lo tienen; para un porcentaje de todos los usuarios, {2}"
+    )
     static let shareIsOfException = Phrase(
         en:
             "{0} % is the new share of {1}, who get flag {2} when their exception ends; for a share of all users, {3}",
