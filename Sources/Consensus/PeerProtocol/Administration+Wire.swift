@@ -157,7 +157,9 @@ extension PeerRefusal {
             message.disk = self.diskID
             message.incarnation = self.incarnation
             switch self.reason {
-            case .retired: message.reason = BANDERA__PEER__V1__PEER_REFUSAL__REASON__REASON_RETIRED
+            case .retired, .superseded:
+                message.reason = BANDERA__PEER__V1__PEER_REFUSAL__REASON__REASON_RETIRED
+                message.superseded = self.reason == .superseded ? 1 : 0
             case .otherDisk:
                 message.reason = BANDERA__PEER__V1__PEER_REFUSAL__REASON__REASON_OTHER_DISK
             case .olderCopy:
@@ -174,7 +176,8 @@ extension PeerRefusal {
     ) throws(WireError) -> PeerRefusal? {
         let reason: Reason
         switch message.reason {
-        case BANDERA__PEER__V1__PEER_REFUSAL__REASON__REASON_RETIRED: reason = .retired
+        case BANDERA__PEER__V1__PEER_REFUSAL__REASON__REASON_RETIRED:
+            reason = message.superseded != 0 ? .superseded : .retired
         case BANDERA__PEER__V1__PEER_REFUSAL__REASON__REASON_OTHER_DISK: reason = .otherDisk
         case BANDERA__PEER__V1__PEER_REFUSAL__REASON__REASON_OLDER_COPY: reason = .olderCopy
         case BANDERA__PEER__V1__PEER_REFUSAL__REASON__REASON_OTHER_CLUSTER: reason = .otherCluster

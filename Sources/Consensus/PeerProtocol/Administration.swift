@@ -64,6 +64,8 @@ package struct PeerRefusal: Hashable, Sendable {
     package enum Reason: Hashable, Sendable {
         /// It was removed from the cluster.
         case retired
+        /// A recovery has left it out; released versions read this as `retired`.
+        case superseded
         /// The cluster knows the id with another disk.
         case otherDisk
         /// The disk is an older copy of itself: it lacks what it had acknowledged.

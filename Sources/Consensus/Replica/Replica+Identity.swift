@@ -50,8 +50,8 @@ extension Replica {
     mutating func admits(_ batch: PeerBatch, from peer: NodeID, now: Tick) -> Bool {
         guard let reason = self.refusalReason(batch, from: peer) else { return true }
         // Of all other clusters, only a successor calls this node retired.
-        if reason == .otherCluster, let refusal = batch.refusal, refusal.reason == .retired,
-            self.isAddressed(by: refusal)
+        if reason == .otherCluster, let refusal = batch.refusal, self.isAddressed(by: refusal),
+            [.superseded, .retired].contains(refusal.reason)
         {
             self.halt(.superseded(saidBy: peer))
             return false
@@ -75,10 +75,14 @@ extension Replica {
         from peer: NodeID
     ) -> PeerRefusal.Reason? {
         if self.isForeign(batch) {
-            return self.store.cluster.supersedes(batch.clusterID) ? .retired : .otherCluster
+            return self.store.cluster.supersedes(batch.clusterID) ? .superseded : .otherCluster
         }
-        // A leader that was removed still has to hand over to somebody.
-        if self.cluster.isRetired(peer) { return self.raft.leader == peer ? nil : .retired }
+        if self.cluster.isRetired(peer) {
+            // The members of a recovered cluster start from a snapshot, which has its id.
+            if batch.clusterID == 0, !self.store.cluster.recoveries.isEmpty { return .superseded }
+            // A leader that was removed still has to hand over to somebody.
+            return self.raft.leader == peer ? nil : .retired
+        }
         let diskID = batch.diskID
         let recorded = self.cluster.committedDirectory[peer]?.diskID ?? 0
         // 0 comes from a version that has no disk identities.
@@ -106,6 +110,7 @@ extension Replica {
         guard self.isAddressed(by: refusal) else { return }
         switch refusal.reason {
         case .retired: self.halt(.removed)
+        case .superseded: self.halt(.superseded(saidBy: peer))
         case .otherDisk: self.halt(.otherDisk(saidBy: peer))
         case .olderCopy: self.halt(.olderCopy(saidBy: peer))
         // Each may be sound. Whoever called the other has to decide.

@@ -80,7 +80,9 @@ extension Chance {
         batch.refusal = PeerRefusal(
             node: self.node(),
             diskID: self.counter(0...UInt64.max),
-            reason: Bool.random(using: &self) ? .olderCopy : .otherDisk,
+            reason: [.retired, .superseded, .otherDisk, .olderCopy, .otherCluster].randomElement(
+                using: &self
+            ) ?? .retired,
             incarnation: self.counter(0...UInt64.max)
         )
         batch.start = ProcessStart(

@@ -2123,7 +2123,7 @@ const ProtobufCEnumDescriptor bandera__peer__v1__peer_refusal__reason__descripto
   bandera__peer__v1__peer_refusal__reason__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor bandera__peer__v1__peer_refusal__field_descriptors[4] =
+static const ProtobufCFieldDescriptor bandera__peer__v1__peer_refusal__field_descriptors[5] =
 {
   {
     "node",
@@ -2173,17 +2173,30 @@ static const ProtobufCFieldDescriptor bandera__peer__v1__peer_refusal__field_des
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "superseded",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Peer__V1__PeerRefusal, superseded),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__peer__v1__peer_refusal__field_indices_by_name[] = {
   1,   /* field[1] = disk */
   3,   /* field[3] = incarnation */
   0,   /* field[0] = node */
   2,   /* field[2] = reason */
+  4,   /* field[4] = superseded */
 };
 static const ProtobufCIntRange bandera__peer__v1__peer_refusal__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor bandera__peer__v1__peer_refusal__descriptor =
 {
@@ -2193,7 +2206,7 @@ const ProtobufCMessageDescriptor bandera__peer__v1__peer_refusal__descriptor =
   "Bandera__Peer__V1__PeerRefusal",
   "bandera.peer.v1",
   sizeof(Bandera__Peer__V1__PeerRefusal),
-  4,
+  5,
   bandera__peer__v1__peer_refusal__field_descriptors,
   bandera__peer__v1__peer_refusal__field_indices_by_name,
   1,  bandera__peer__v1__peer_refusal__number_ranges,

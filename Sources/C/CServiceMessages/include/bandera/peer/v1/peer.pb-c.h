@@ -301,10 +301,14 @@ struct  Bandera__Peer__V1__PeerRefusal
    * Which of its processes, as ProcessStart names it. 0 = any.
    */
   uint64_t incarnation;
+  /*
+   * With REASON_RETIRED: a recovery has left it out, so its disk can hold writes that the cluster lacks.
+   */
+  protobuf_c_boolean superseded;
 };
 #define BANDERA__PEER__V1__PEER_REFUSAL__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__peer__v1__peer_refusal__descriptor) \
-    , 0, 0, BANDERA__PEER__V1__PEER_REFUSAL__REASON__REASON_UNSPECIFIED, 0 }
+    , 0, 0, BANDERA__PEER__V1__PEER_REFUSAL__REASON__REASON_UNSPECIFIED, 0, 0 }
 
 
 struct  Bandera__Peer__V1__AdministrationRequest__NodeRef
