@@ -186,6 +186,25 @@ struct FileStopTests {
         #expect(try self.served("--user ana", "--user eva") == [true, true])
     }
 
+    @Test(arguments: [3, 17_000])
+    func aFileEditsTheFirstIDsOfABlocklist(size: Int) throws {
+        let ids = (0..<size).map { "u\($0)" }
+        _ = try self.admin.command(
+            "segment put blocked --include \(ids.joined(separator: ","))"
+        )
+        let apply = { (ids: ArraySlice<String>) in
+            let file = """
+                segments: [{key: blocked, included: [\(ids.joined(separator: ", "))]}]
+                flags: [{key: pay, enabled: true, status: active, rollout_percentage: 100, rules: ['segment blocked -> off']}]
+                """
+            _ = try self.admin.command("apply -f - -o json", input: file)
+        }
+        try apply(ids[...])
+        #expect(try self.served("--user u0", "--user u1") == [false, false])
+        try apply(ids.dropFirst())
+        #expect(try self.served("--user u0", "--user u1") == [true, false])
+    }
+
     @Test func onlyAnExportThatHadTheStopEndsIt() throws {
         try self.apply()
         let early = try self.admin.output("export -o table")

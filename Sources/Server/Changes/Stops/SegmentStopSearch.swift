@@ -9,7 +9,8 @@ struct SegmentStopSearch: Sendable {
     let wholeKey: String
     /// By the name of their list: the IDs that must stay, and the last revision that added one.
     private(set) var found: [String: (ids: [String], revision: Revision)] = [:]
-    private let isPart: Bool
+    /// Whether it is a part that an edit has begun, and not the creation of its segment.
+    private let isLaterPart: Bool
     private let mustStay: @Sendable (ObjectRow) -> Bool
     /// The IDs whose origin is not known yet.
     private var open: [String: Set<String>] = [:]
@@ -24,17 +25,18 @@ struct SegmentStopSearch: Sendable {
         _ store: FlagStore,
         mustStay: @escaping @Sendable (ObjectRow) -> Bool
     ) {
-        guard let present = store.segment(place, key)?.definition else { return nil }
-        (self.wholeKey, self.isPart, self.mustStay) = (
-            present.wholeKey, present.wholeKey != key, mustStay
-        )
+        guard let stored = store.segment(place, key) else { return nil }
+        let present = stored.definition
+        (self.wholeKey, self.mustStay) = (present.wholeKey, mustStay)
+        self.isLaterPart = store.segment(place, present.wholeKey)?.createdAt != stored.createdAt
         // A part also ends when its list becomes short.
-        guard version != .null || self.isPart else { return nil }
-        let blocks = store.hasStop(forSegment: self.wholeKey, in: place)
-        let lists = ["excluded": present.excluded, "included": blocks ? present.included : []]
-        for (name, ids) in lists where !ids.isEmpty {
+        guard version != .null || present.wholeKey != key else { return nil }
+        for (name, ids) in ["excluded": present.excluded, "included": present.included] {
             let lacking = Set(ids).subtracting(Self.list(name, of: version))
-            if !lacking.isEmpty { self.open[name] = lacking }
+            guard !lacking.isEmpty,
+                name == "excluded" || store.hasStop(forSegment: self.wholeKey, in: place)
+            else { continue }
+            self.open[name] = lacking
         }
         guard self.isOpen else { return nil }
     }
@@ -46,8 +48,9 @@ struct SegmentStopSearch: Sendable {
         for (name, ids) in self.open {
             let older = ids.intersection(Self.list(name, of: row.before))
             self.open[name] = older.isEmpty ? nil : older
-            // The first IDs of a segment are its definition; a part can also begin with an edit.
-            guard older.count < ids.count, row.before != .null || self.isPart, self.mustStay(row)
+            // The first IDs of a segment are its definition.
+            guard older.count < ids.count, row.before != .null || self.isLaterPart,
+                self.mustStay(row)
             else { continue }
             self.found[name, default: ([], row.revision)].ids += ids.subtracting(older).sorted()
         }
