@@ -17,7 +17,9 @@ struct SetModel {
             (self.shares, self.listed) = ([:], self.listed.mapValues { $0.filter { !$0.value } })
         }
         for attribute in ["user", "company"] where !command.ids(of: attribute).isEmpty {
-            for user in members {
+            // Together with others, a named company is in another group.
+            let isOther = share < .all && members.contains { self.listed[attribute]?[$0] != true }
+            for user in members where !isOther || self.listed[attribute]?[user] != true {
                 self.listed[attribute, default: [:]][user] = share == .all ? isOn : nil
             }
             if share == .all { return }
@@ -34,6 +36,13 @@ struct SetModel {
         self.covered.formUnion(self.shares.filter { $0.isSubset(of: members) && $1 <= share }.keys)
         self.covered.remove(members)
         self.shares[members] = share
+    }
+
+    /// Whether the command is a percentage of users who are in an exception, which can turn it into nobody or into more.
+    func mayRefuse(_ command: SwitchCommand) -> Bool {
+        guard command.share < .all, let members = command.members else { return false }
+        let stopped = self.listed["company", default: [:]].filter { !$0.value }.keys
+        return !members.isDisjoint(with: Set(self.exceptions.keys.joined()).union(stopped))
     }
 
     mutating func removeException(

@@ -36,8 +36,12 @@ struct SwitchChoices {
     ]
 
     private var random: SplitMix64
+    /// Whether its requests can name two companies.
+    private let listsCompanies: Bool
 
-    init(seed: UInt64) { self.random = SplitMix64(seed: seed) }
+    init(seed: UInt64) {
+        (self.random, self.listsCompanies) = (SplitMix64(seed: seed), seed.isMultiple(of: 11))
+    }
 
     mutating func chance(_ percent: UInt64) -> Bool { self.random.next(in: 1...100) <= percent }
 
@@ -79,6 +83,7 @@ struct SwitchChoices {
         guard !request.isForEverybody else { return request }
         for _ in 0..<self.pick([1, 1, 1, 2]) {
             switch self.random.next(in: 0...4) {
+            case 0 where self.listsCompanies: request.companies = self.some(SwitchWorld.companies)
             case 0: request.companies = [self.pick(SwitchWorld.companies)]
             case 1: request.plans = self.some(SwitchWorld.plans)
             case 2: request.regions = self.some(SwitchWorld.regions)

@@ -110,11 +110,7 @@ package struct SwitchRun {
             let message = (error as? Status)?.message ?? "\(error)"
             self.refusals.append(message)
             self.script.append("\(command.text)  # \(message)")
-            // An exception can make a percentage mean nobody, or everybody.
-            let isBlocked =
-                command.share < .all
-                && SwitchLaws(from: before, to: before, among: crowd).hasExceptions
-            return self.model == nil || isBlocked
+            return self.model?.mayRefuse(command) != false
                 ? nil : "a command was refused without an obstacle"
         }
         self.script.append("\(command.text)  # \(answer)")
@@ -261,11 +257,16 @@ package struct SwitchRun {
         }
         let values = flags.map(crowd.values)
         var moved = Set(crowd.users.indices.filter { values[0][$0] != values[1][$0] })
+        let switched = crowd.holders(of: flags[0]).symmetricDifference(crowd.holders(of: flags[1]))
         // An override that gives the flag keeps its variation, and so does a pilot when the share beside it ends.
         if flags[0].allOverrides.contains(where: { $0.variation == "blue" })
             || min(first.share, second.share) == .none
         {
-            moved = crowd.holders(of: flags[0]).symmetricDifference(crowd.holders(of: flags[1]))
+            moved = switched
+        }
+        // Behind an exception, a named company is also behind the earlier rules, which choose the variation.
+        for list in flags.flatMap(\.targeting.rules).compactMap(\.movedList) {
+            moved.subtract(crowd.members(list.field, in: list.values).subtracting(switched))
         }
         guard
             let fault = SwitchLaws(from: flags[0], to: flags[1], among: crowd).naming(

@@ -28,6 +28,8 @@ package struct SwitchOutcome: Sendable {
     package private(set) var displaced: [Decider] = []
     /// The parts of the new flag that keep users of the group from what was asked.
     package private(set) var opposing: [Decider] = []
+    /// The parts of the new flag from which users of the group gain it, although they are above its share.
+    package private(set) var exceeding: [Decider] = []
 
     /// Compares two states of a flag; `nil` if they have too many conditions for that.
     package init?(turning isOn: Bool, for group: UserGroup, from before: Flag, to after: Flag) {
@@ -93,6 +95,12 @@ package struct SwitchOutcome: Sendable {
             sides[2],
             of: [members, share, diagram.test(served[2]) { (value($0) != nil) != isOn }]
         )
+        if self.hasGains, group.share < .all {
+            self.exceeding = deciders(
+                sides[1],
+                of: [diagram.not(share), diagram.test(ownMoves) { $0 == gain }]
+            )
+        }
         if diagram.isExhausted { return nil }
     }
 }

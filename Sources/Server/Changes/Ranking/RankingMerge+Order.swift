@@ -67,10 +67,9 @@ extension RankingMerge {
             !self.freezesOverrides || ![.override, .copy].contains(other.row.form),
             let own = exception.inSource
         else { return false }
-        // The rule for its group, which it has replaced in the source, can stay here for its percentage.
+        // A rule that the source lacks stays here only for the target's percentages.
         return other.inSource.map { own < $0 }
-            ?? (exception.row.isException
-                && other.row.own?.rule.clauses.key == exception.row.own?.rule.clauses.key)
+            ?? (exception.row.isException && other.row.part == .rules && !self.stays(other.row))
     }
 
     /// An override that was written to repeat a target is one node with it, whichever flag the target is from now.

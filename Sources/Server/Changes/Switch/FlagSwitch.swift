@@ -22,8 +22,8 @@ struct FlagSwitch {
             case servingOthers
             /// It is an exception behind which a company cannot be stored.
             case passed(company: String)
-            /// It is another group, whose larger share the end of an exception would bring back.
-            case exceeding(RecipientRow)
+            /// They are other groups, whose larger shares the end of an exception would bring back.
+            case exceeding([RecipientRow])
         }
 
         let decider: Decider
@@ -51,9 +51,15 @@ struct FlagSwitch {
 
     /// Its condition, or one for each user or company if it only lists those.
     var conditions: [[Clause]] {
-        self.group.condition.listedField.flatMap(OverrideLevel.init(naming:)).map { level in
-            self.group.condition[0].texts.map { [Clause](listing: $0, of: level.attribute) }
-        } ?? [self.group.condition]
+        let isNamed = self.group.condition.listedField.flatMap(OverrideLevel.init(naming:)) != nil
+        return isNamed ? self.parts : [self.group.condition]
+    }
+
+    /// One condition for each value, if it only lists the values of one field.
+    private var parts: [[Clause]] {
+        self.group.condition.listedField.map { field in
+            self.group.condition[0].texts.map { [Clause](listing: $0, of: field) }
+        } ?? []
     }
 
     func applied(to flag: Flag) throws(Obstacle) -> Result {
@@ -78,13 +84,9 @@ struct FlagSwitch {
             return groups.stored()
         }
         // Together with others, a named company or plan is in another group, whose share takes nothing from it.
-        let parts =
-            condition.listedField.map { field in
-                condition[0].texts.map { [Clause](listing: $0, of: field) }
-            } ?? []
         let keepsLists =
-            share < .all && parts.count > 1
-            && parts.map(FlagShares(present).share).contains { $0 < .all }
+            share < .all && self.parts.count > 1
+            && self.parts.map(FlagShares(present).share).contains { $0 < .all }
         if let field = condition.listedField {
             flag.unlist(condition[0].texts, of: field) {
                 share < .all && !keepsLists || present.isOn($0) != self.isOn
@@ -146,31 +148,18 @@ struct FlagSwitch {
 
     /// Refuses a percentage that an exception would turn into nobody, or whose end would bring a larger one back.
     private func checkShare(_ result: Result, from before: Flag) throws(Obstacle) {
-        guard let outcome = result.outcome else { return }
-        if outcome.hasGains, FlagShares(before).hasExceptions(beyond: FlagShares(result.flag)) {
-            // Of the named users and companies, an exception has stopped only those that are stored behind it.
-            let stopped = Set(
-                before.targeting.rules.compactMap(\.movedList).map(\.field).filter {
-                    ![$0, "plan"].contains(self.group.condition.listedField)
-                }
-            )
-            let larger = result.flag.recipientRows.filter { row in
-                let field = row.group.condition.listedField ?? ""
-                let isNamed =
-                    OverrideLevel(naming: field) != nil || [.list, .lock].contains(row.origin)
-                return row.group.share > self.group.share && (!isNamed || stopped.contains(field))
-                    && !row.group.condition.excludes(self.users.condition)
-            }
-            if let row = larger.first(where: { $0.group.covers(self.users) }) ?? larger.first {
-                throw Obstacle(decider: .rollout, kind: .exceeding(row))
-            }
+        guard let outcome = result.outcome,
+            outcome.hasLossesWithinShare || !outcome.exceeding.isEmpty,
+            let own = self.plans == nil
+                ? outcome
+                : SwitchOutcome(turning: true, for: self.users, from: before, to: result.flag)
+        else { return }
+        if !own.exceeding.isEmpty, FlagShares(before).hasExceptions(beyond: FlagShares(result.flag))
+        {
+            throw Obstacle(decider: .rollout, kind: .exceeding(result.flag.rows(of: own.exceeding)))
         }
         // A list or a rule can have preceded an exception, which no share does.
-        guard outcome.hasLossesWithinShare,
-            let own = SwitchOutcome(turning: true, for: self.users, from: before, to: result.flag),
-            own.hasLossesWithinShare
-        else { return }
-        throw Obstacle(decider: own.opposing.first ?? .rollout)
+        if own.hasLossesWithinShare { throw Obstacle(decider: own.opposing.first ?? .rollout) }
     }
 
     /// Whether the order of the commands would decide whom the weights divide.
@@ -229,6 +218,18 @@ extension FlagSwitch {
 }
 
 extension Flag {
+    /// The rows that people see for some of its parts; the rules of a group stand for the whole group.
+    fileprivate func rows(of deciders: [Decider]) -> [RecipientRow] {
+        let rows = self.recipientRows.filter { !$0.isException }
+        let main = RecipientRow(FlagGroups(self).groups[0], .rollout)
+        var seen: Set<UserGroup> = []
+        return deciders.map { decider in
+            let own = RecipientRow(decider, of: self) ?? main
+            guard case .rule(let rule) = decider, rule.isGenerated else { return own }
+            return rows.first { $0.group.covers(own.group) } ?? own
+        }.filter { seen.insert($0.group).inserted }
+    }
+
     /// The flag with the shares that it had before its rollout went to 0 %; `nil` if somebody has chosen other users since.
     func restoringShares(of past: Flag) -> Flag? {
         var (stopped, flag) = (past, self)

@@ -307,7 +307,7 @@ struct SwitchWording {
         case .opposing: .standsAgainst(key, part)
         case .servingOthers: .wouldMoveOthers(key, part)
         case .exceeding(let wider):
-            .exceptionHoldsMore(key, self.list([wider]), Phrase.removeException)
+            .exceptionHoldsMore(key, self.list(wider), Phrase.removeException)
         case .passed(let company):
             .passesException(key, part, key, self.flag.onVariation, company, self.place)
         }
