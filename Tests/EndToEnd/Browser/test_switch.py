@@ -67,6 +67,22 @@ def test_a_pilot_is_widened_and_one_company_is_stopped(tenant, reader, width):
     expect(rows).to_have_count(1)
 
 
+def test_a_long_exception_and_a_pilot_end_in_their_rows(tenant, reader):
+    tenant.create_flag(KEY, rollout_percentage=10)
+    for request in {"on": True, "condition": "beta = yes"}, {"on": False, "users": [f"u{n}" for n in range(300)]}:
+        tenant.operator.change("POST", f"{tenant.flags}/{KEY}/switch", request)
+    ana = reader(tenant.name).open(f"flags/{KEY}")
+    rows = ana.main.locator("#recipients li")
+    rows.get_by_role("button", name="Remove…").click()
+    ana.confirm()
+    expect(rows).to_have_count(2)
+    rows.filter(has_text="beta").get_by_role("button", name="Change percentage…").click()
+    ana.review.get_by_label("Percentage").fill("0")
+    expect(ana.review).to_contain_text("now:")
+    ana.confirm()
+    expect(rows).to_have_count(1)
+
+
 def test_a_group_takes_the_flag_from_all_others_now_despite_a_schedule(tenant, reader):
     tenant.create_flag(KEY, rollout_percentage=100)
     later = {"on": False, "companies": ["bank"], "at": "3h"}

@@ -12,10 +12,14 @@ struct RecipientList: PanelView {
     private let rows: [RecipientRow]
     /// The change that made each exception.
     private let changes: [HistoryRow?]
+    /// The keys of the groups at 100 % that are stored as rules.
+    private let wholeGroups: Set<Set<Clause.Key>>
 
     init(_ context: PanelContext, flag: Flag) async {
         (self.context, self.flag) = (context, flag)
         self.rows = flag.isServing ? flag.listedRecipients : []
+        let groups = FlagGroups(flag)
+        self.wholeGroups = Set(groups.ownRules.filter(groups.isWholeGroup).map(\.clauses.key))
         let request = HistoryRequest(
             environment: context.environment,
             key: flag.key,
@@ -73,7 +77,7 @@ struct RecipientList: PanelView {
         guard self.hasChangeSets else { return "" }
         if row.isException {
             guard row.origin == .rule || row.origin == .list && condition.listedField != nil,
-                let first = condition.first, first.values.count <= PanelLimits.rowsMax
+                !condition.isEmpty
             else { return "" }
             return self.button(
                 self.tell("Remove…", "Quitar…"),
@@ -82,7 +86,8 @@ struct RecipientList: PanelView {
                 class: "link"
             )
         }
-        guard [.group, .rollout].contains(row.origin), self.flag.release == nil,
+        let isWhole = row.origin == .rule && self.wholeGroups.contains(condition.key)
+        guard isWhole || [.group, .rollout].contains(row.origin), self.flag.release == nil,
             self.flag.targeting.weights.isEmpty
         else { return "" }
         return self.button(
