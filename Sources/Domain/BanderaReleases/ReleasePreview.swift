@@ -21,13 +21,21 @@ package struct ReleasePreview: Hashable, Sendable {
 }
 
 extension ReleasePlan {
+    /// Stands for everybody in a list of a step that was typed.
+    package static let everybody = "*"
+
+    /// Whether some step names regions or an audience.
+    package var namesUsers: Bool {
+        self.steps.contains { $0.audience != nil || !$0.regions.isEmpty }
+    }
+
     /// Whether no step replaces the audience.
     package var keepsAudience: Bool { self.steps.allSatisfy { $0.audience == nil } }
 
     /// What each step will do to `flag`, when the first begins at `start`.
     package func preview(from flag: Flag, startingAt start: Timestamp) -> [ReleasePreview] {
         var flag = flag
-        flag.audience = flag.rolloutAudience
+        flag.audience = flag.rolloutAudience(for: self)
         var time = start
         var previews: [ReleasePreview] = []
         for (index, step) in self.steps.enumerated() {

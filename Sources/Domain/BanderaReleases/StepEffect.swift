@@ -7,6 +7,8 @@ package struct StepEffect: Hashable, Sendable {
     private var namesUsers = false
     /// The only audience of a plan that goes by region, if it opens all regions; from there on, the other groups follow too.
     private var opening: Audience?
+    /// The plan, if this is its first step.
+    private var started: ReleasePlan?
 
     /// Changes nothing.
     package static let none = StepEffect()
@@ -16,7 +18,8 @@ package struct StepEffect: Hashable, Sendable {
     /// What `step` sets.
     package init(_ step: ReleaseStep, of plan: ReleasePlan) {
         self.steps = [step]
-        self.namesUsers = plan.steps.contains { $0.audience != nil || !$0.regions.isEmpty }
+        self.namesUsers = plan.namesUsers
+        if step == plan.steps.first { self.started = plan }
         let audiences = plan.steps.compactMap(\.audience)
         if audiences.count == 1, audiences[0].regions.isEmpty,
             plan.steps.contains(where: { !$0.regions.isEmpty })
@@ -42,6 +45,7 @@ package struct StepEffect: Hashable, Sendable {
             let isMoved =
                 movesGroups && !flag.targeting.rules.isEmpty
                 && flag.editGroups(isMeasured: flag.phase != nil) { groups in
+                    if let plan = self.started { groups.chooseMain(for: plan) }
                     groups.moveRollout(
                         to: step.rollout ?? groups.main.share,
                         isAlone: self.namesUsers
@@ -67,6 +71,7 @@ package struct StepEffect: Hashable, Sendable {
         self.steps += later.steps
         self.namesUsers = self.namesUsers || later.namesUsers
         self.opening = self.opening ?? later.opening
+        self.started = self.started ?? later.started
     }
 }
 

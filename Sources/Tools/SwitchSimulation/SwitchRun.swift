@@ -240,10 +240,15 @@ package struct SwitchRun {
         among crowd: Crowd
     ) -> String? {
         let second = SwitchCommand(self.choices.request(isOn: true), among: crowd)
-        guard first.members != second.members,
+        // A company that is named alone is its own group, also in a list of names.
+        let namesOneTwice = [(first, second), (second, first)].contains {
+            let own = Set($0.ids(of: "company"))
+            return !own.isEmpty && $1.share == .all && own.isSubset(of: $1.ids(of: "company"))
+        }
+        guard first.members != second.members, !namesOneTwice,
             !first.request.isExclusive, !second.request.isExclusive
         else { return nil }
-        var flags: [Flag] = []
+        var worlds: [SwitchWorld] = []
         var joined: Set<Int> = []
         for commands in [[first, second], [second, first]] {
             var world = start
@@ -253,8 +258,9 @@ package struct SwitchRun {
                 }
                 if command.isWithinWeights(of: before) { joined.formUnion(command.members ?? []) }
             }
-            flags += world.flag.map { [$0] } ?? []
+            worlds.append(world)
         }
+        let flags = worlds.compactMap(\.flag)
         let values = flags.map(crowd.values)
         var moved = Set(crowd.users.indices.filter { values[0][$0] != values[1][$0] })
         let switched = crowd.holders(of: flags[0]).symmetricDifference(crowd.holders(of: flags[1]))
@@ -272,10 +278,45 @@ package struct SwitchRun {
             let fault = SwitchLaws(from: flags[0], to: flags[1], among: crowd).naming(
                 moved.subtracting(joined),
                 "law 5: differs if '\(second.text)' comes first"
-            )
+            ) ?? self.checkNextSteps(in: worlds, after: first, second, among: crowd)
         else { return nil }
         for flag in flags { self.note(flag) }
         return fault
+    }
+
+    /// Neither does that order decide whom the slider or a release by region reaches afterwards.
+    private func checkNextSteps(
+        in worlds: [SwitchWorld],
+        after first: SwitchCommand,
+        _ second: SwitchCommand,
+        among crowd: Crowd
+    ) -> String? {
+        // A later group replaces those that it covers, and one at 0 % is named to be the rollout's.
+        guard self.model != nil, let one = first.members, let other = second.members,
+            !one.isSubset(of: other), !other.isSubset(of: one),
+            min(first.share, second.share) > .none,
+            let share = RolloutPercentage(thousandths: 40_000)
+        else {
+            return nil
+        }
+        var (patch, step) = (FlagPatch(), ReleaseStep(rollout: share, holdMilliseconds: 60_000))
+        (patch.rollout, step.regions) = (share, ["MX"])
+        let (place, key) = (SwitchWorld.place, SwitchWorld.key)
+        let steps: KeyValuePairs<String, Command> = [
+            "the slider": .updateFlag(place, key, patch),
+            "a release in MX": .startRelease(place, key, ReleasePlan(steps: [step])),
+        ]
+        return steps.lazy.compactMap { name, command -> String? in
+            let flags = worlds.compactMap { world -> Flag? in
+                var world = world
+                return (try? world.apply([command])) == nil ? nil : world.flag
+            }
+            guard flags.count == 2 else { return nil }
+            return SwitchLaws(from: flags[0], to: flags[1], among: crowd).naming(
+                crowd.holders(of: flags[0]).symmetricDifference(crowd.holders(of: flags[1])),
+                "law 5: \(name) differs if '\(second.text)' comes first"
+            )
+        }.first
     }
 
     /// Starts a release, or completes the running one.

@@ -176,6 +176,41 @@ struct SwitchGroupTests {
         )
     }
 
+    @Test func aRolloutNamesThePilotsThatItLeaves() throws {
+        for command in ["create pay", "on pay --if beta=yes", "on pay 50% --everybody"] {
+            try self.admin.run("flag \(command)")
+        }
+        #expect(try self.admin.output("flag rollout pay 0 -o table").contains("beta"))
+    }
+
+    @Test(arguments: [["A", "B"], ["B", "A"]])
+    func theRolloutLowersAllPlansThatRoseTogether(order: [String]) throws {
+        for command in ["create pay", "on pay 25% --plan A", "on pay 25% --plan B"]
+            + order.map({ "on pay --plan \($0)" }) + ["rollout pay 0"]
+        {
+            try self.admin.run("flag \(command)")
+        }
+        for plan in order {
+            #expect(try self.admin.run("evaluate pay --user u --plan \(plan)")["value"] == false)
+        }
+    }
+
+    @Test(arguments: [["--plan A", "--region MX"], ["--region MX", "--plan A"]])
+    func aReleaseByRegionChangesTheGroupOfRegions(groups: [String]) throws {
+        try self.admin.run("flag create pay")
+        for group in groups { try self.admin.run("flag on pay 0.001% \(group)") }
+        let start = try self.admin.command(
+            "release start pay --steps 100%:regions=CO:1h,100%:regions=*"
+        )
+        #expect(start.error.contains("change only this one: region in MX"))
+        let served = { (region: String) in
+            try self.admin.run("evaluate pay --user u --user-region \(region)")["value"] == true
+        }
+        #expect(try ["MX", "CO", "AR"].map(served) == [true, true, false])
+        try self.admin.run("release skip pay")
+        #expect(try served("AR"))
+    }
+
     @Test func aReleaseOfARegionsGroupLeavesThePilotsAlone() throws {
         try self.admin.run("flag on dark --if country=MX --only")
         try self.admin.run("flag on dark 0% --region CO")

@@ -36,6 +36,13 @@ extension SwitchTests {
         )
     }
 
+    @Test(arguments: ["--company globex", "--user ana", "--if beta=yes"])
+    func anExceptionNamesThePilotThatItReplaces(pilot: String) throws {
+        try self.run("on dark 10%", "on dark \(pilot)")
+        #expect(try !self.admin.command("flag off dark --role GUEST").error.contains("pilot"))
+        #expect(try self.admin.command("flag off dark \(pilot)").error.contains("ends the pilot"))
+    }
+
     @Test func aWholeGroupIsToldWhetherWeightsDivideIt() throws {
         try self.admin.run("flag create ab --values old,new --weight old=50 --weight new=50")
         let warnings = try ["--plan PREMIUM", "--if beta=yes", "--everybody", "--region MX"].map {

@@ -8,7 +8,7 @@ struct SwitchRunTests {
         // Equal shares, needless clauses, rearranged rules, and lists that are stored as rules.
         let rareForms = [
             3_009, 3_853, 9_107, 9_446, 28_665, 32_151, 41_177, 41_421, 45_121, 51_890, 52_291,
-            52_469, 54_756, 60_271, 112_891, 27_160,
+            52_469, 54_756, 60_271, 112_891, 27_160, 18_634, 12_080,
         ]
         let rarePromotions = [
             5_394, 8_116, 9_019, 24_337, 28_228, 41_449, 42_924, 45_039, 47_316, 65_214, 75_619,

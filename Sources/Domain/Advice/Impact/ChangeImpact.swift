@@ -97,10 +97,11 @@ package struct ChangeImpact: Hashable, Sendable {
             ]
             if reasons.contains(where: switched.contains) {
                 // A draft has no earlier users whom the switch would bring back.
-                let isForAll =
-                    reasons.contains(.mustBeRolledOut) && after.flag(key)?.status == .draft
-                    && after.flag(key)?.audience.isEverybody == true
-                reasons.append(isForAll ? .forAllOrSome(Phrase.turnItOn) : .turnItOn)
+                let isNew = reasons.contains(.mustBeRolledOut) && after.flag(key)?.status == .draft
+                let choice: Phrase =
+                    after.flag(key)?.audience.isEverybody == true
+                    ? .forAllOrSome : .forAudienceOrShare
+                reasons.append(isNew ? choice(Phrase.turnItOn) : .turnItOn)
             }
             if !reasons.isEmpty, let value = after.flag(key)?.offValue, value != false {
                 reasons.append(.valueUntilThen(value.excerpt))

@@ -28,11 +28,12 @@ extension FlagStore {
             guard self.movesGroups else {
                 return self.upgradeWarnings(about: flag) + flag.definition.percentageWarnings
             }
+            let chosen = flag.warnings(aboutGroupOf: plan)
             guard let first = plan.steps.first, !plan.guardrails.isEmpty else {
-                return flag.definition.releaseWarnings
+                return chosen + flag.definition.releaseWarnings
             }
             StepEffect(first, of: plan).apply(to: &flag, movesGroups: true)
-            return flag.definition.releaseWarnings
+            return chosen + flag.definition.releaseWarnings
                 + flag.unmeasuredGroups(joinsLists: plan.keepsAudience)
         default: return []
         }
@@ -79,6 +80,15 @@ extension Flag {
         return edited.targeting.rules.first {
             $0.id.hasSuffix(Rule.groupSuffix) || groups.isWholeGroup($0)
         }?.clauses
+    }
+
+    /// Names the group that the steps of a plan change, if the flag has several with a condition.
+    fileprivate func warnings(aboutGroupOf plan: ReleasePlan) -> [Phrase] {
+        guard plan.namesUsers, self.targeting.storesGroups else { return [] }
+        var groups = FlagGroups(self)
+        groups.chooseMain(for: plan)
+        guard !groups.others.isEmpty, !groups.main.condition.isEmpty else { return [] }
+        return [.stepsChangeOneGroup(self.key, Phrase.condition(groups.main.condition))]
     }
 
     fileprivate func unmeasuredGroups(joinsLists: Bool) -> [Phrase] {

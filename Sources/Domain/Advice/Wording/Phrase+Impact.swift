@@ -184,6 +184,10 @@ extension Phrase {
         en: "{0} for everybody, or for a share or a group",
         es: "{0} para todos, o para un porcentaje o un grupo"
     )
+    static let forAudienceOrShare = Phrase(
+        en: "{0} for its whole audience, or add a percentage",
+        es: "{0} para toda su audiencia, o agrega un porcentaje"
+    )
     static let isOverridden = Phrase(
         en: "an override turns it off for all users",
         es: "un override lo apaga para todos los usuarios"

@@ -14,6 +14,10 @@ extension Phrase {
         es:
             "los grupos del flag {0} solo siguen su rollout cuando se finaliza la actualización del clúster"
     )
+    static let stepsChangeOneGroup = Phrase(
+        en: "flag {0} has several groups, and the lists of these steps change only this one: {1}",
+        es: "el flag {0} tiene varios grupos, y las listas de estos pasos solo cambian este: {1}"
+    )
     static let groupIsUnmeasured = Phrase(
         en:
             "flag {0} does not measure this group: {1}; to measure it, put the groups into one segment, and turn the flag on only for a percentage of that",

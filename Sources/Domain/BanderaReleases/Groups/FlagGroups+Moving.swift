@@ -83,6 +83,29 @@ extension FlagGroups {
         }
     }
 
+    /// Chooses among the groups with the rollout's share the one that a plan changes, whichever was added first.
+    ///
+    /// Only a plan that names users tells them apart. A group at 0 % was named for that plan.
+    package mutating func chooseMain(for plan: ReleasePlan) {
+        guard plan.namesUsers, self.flag.release == nil, self.flag.targeting.weights.isEmpty,
+            self.main.share > .none
+        else { return }
+        let level = ([self.main] + self.others).filter { $0.share == self.main.share }
+        let isByRegion = plan.steps.contains { $0.regions.contains { $0 != ReleasePlan.everybody } }
+        let rank = { (group: UserGroup) in
+            let hasRegions = group.condition.contains { $0.listedField == "region" }
+            let isInside = level.contains { $0.covers(group) && !group.covers($0) }
+            return [isInside, hasRegions != isByRegion].map { $0 ? "1" : "0" }
+                + group.condition.map(\.attribute).sorted()
+                + group.condition.flatMap(\.values).map(\.json).sorted()
+        }
+        guard level.count > 1,
+            let chosen = level.min(by: { rank($0).lexicographicallyPrecedes(rank($1)) })
+        else { return }
+        if let index = self.others.firstIndex(of: chosen) { swap(&self.main, &self.others[index]) }
+        self.absorbOthers(joinsLists: true)
+    }
+
     /// Makes other groups a part of the main one where no value changes, so that their users are measured.
     mutating func absorbOthers(joinsLists: Bool) {
         guard self.flag.targeting.weights.isEmpty, self.rules.allSatisfy(\.yieldsTo.isEmpty) else {
@@ -99,6 +122,14 @@ extension Flag {
     /// The plans, roles, companies and regions of which its rollout is a percentage.
     package var rolloutAudience: Audience {
         self.targeting.rules.isEmpty ? self.audience : FlagGroups(self).rolloutAudience
+    }
+
+    /// The same for the start of a release.
+    package func rolloutAudience(for plan: ReleasePlan) -> Audience {
+        guard !self.targeting.rules.isEmpty else { return self.audience }
+        var groups = FlagGroups(self)
+        groups.chooseMain(for: plan)
+        return groups.rolloutAudience
     }
 
     /// Its audience, with the lists that all its groups and rules have if rules store its groups.

@@ -22,7 +22,7 @@ extension RetryReleaseRequest: ChangeSetRequest {
         start.enabled = true
         start.status = .active
         start.rollout = first.rollout
-        if release.plan.steps.contains(where: { $0.audience != nil || !$0.regions.isEmpty }) {
+        if release.plan.namesUsers {
             start.plans = first.audience.plans
             start.roles = first.audience.roles
             start.companies = first.audience.companies

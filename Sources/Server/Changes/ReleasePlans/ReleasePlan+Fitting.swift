@@ -4,9 +4,6 @@ package import Flags
 
 /// Makes the steps for one flag from a plan that does not know the flag.
 extension ReleasePlan {
-    /// Stands for everybody in a list of a step.
-    package static let everybody = "*"
-
     /// Whether only the flag's own audience completes the plan.
     package var dependsOnAudience: Bool {
         self.steps.contains { $0.regions == [Self.everybody] || $0.audience != nil }
@@ -17,7 +14,7 @@ extension ReleasePlan {
     /// A step that was typed changes only the kinds that it names; one of a file names all.
     package func completed(for flag: Flag, isTyped: Bool) -> ReleasePlan {
         var flag = flag
-        flag.audience = flag.rolloutAudience
+        flag.audience = flag.rolloutAudience(for: self)
         var plan = self
         for index in plan.steps.indices {
             var step = plan.steps[index]
@@ -66,7 +63,7 @@ extension ReleasePlan {
         var plan = self.completed(for: flag, isTyped: true)
         guard flag.isServing, flag.start ?? now <= now else { return plan }
         let passed = plan.preview(from: flag, startingAt: now).prefix {
-            $0.rollout <= flag.rollout && $0.audience == flag.rolloutAudience
+            $0.rollout <= flag.rollout && $0.audience == flag.rolloutAudience(for: self)
         }
         guard passed.count < plan.steps.count else { return nil }
         guard passed.contains(where: { $0.rollout < flag.rollout }) else { return plan }

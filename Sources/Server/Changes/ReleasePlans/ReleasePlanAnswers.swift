@@ -112,7 +112,7 @@ extension FlagStore {
         }
         // Before level 5, a step would limit all rules by the lists that it only repeats from the rollout.
         if !self.movesGroups, let flag = self.flag(environment, key)?.flag {
-            let limit = flag.rolloutAudience
+            let limit = flag.rolloutAudience(for: plan)
             for (_, list) in Audience.fields {
                 for index in plan.steps.indices
                 where plan.steps[index].audience?[keyPath: list] == limit[keyPath: list] {

@@ -24,6 +24,7 @@ extension FlagGroups {
         }
         self.removeException(for: asked.condition)
         self.removeRules(replacedBy: asked, keepsLists: keepsLists)
+        self.readWholeGroups(before: group)
         self.others.removeAll { group.covers($0) || $0.condition.isSame(as: group.condition) }
         let isWhole = self.rules.contains {
             asked.share == .all && self.flag.share(of: $0.rule.serve) == .all
@@ -135,6 +136,22 @@ extension FlagGroups {
         // The added group comes last, where a repetition puts it.
         let rest = all.filter { $0 != main }
         (self.main, self.others) = (main, rest.filter { $0 != added } + rest.filter { $0 == added })
+    }
+
+    /// Undoes `writeWholeGroups` if a group ends the last percentage, so that it does not matter which reached 100 % first.
+    private mutating func readWholeGroups(before added: UserGroup) {
+        guard added.share == .all, added.condition.isAudience, !added.condition.isEmpty,
+            self.main.share > .none, self.main.share < .all, self.flag.audience.isEverybody,
+            self.flag.targeting.weights.isEmpty, !self.flag.isControlled,
+            case let whole = self.ownRules.filter(self.isWholeGroup).map(self.group) + [added],
+            ([self.main] + self.others).allSatisfy({ group in
+                group.share == .all || whole.contains { $0.covers(group) }
+            })
+        else { return }
+        let last = self.rules.reversed().prefix { self.isWholeGroup($0.rule) }.reversed()
+        let isPeer = { (own: OwnRule) in own.rule.clauses.isAudience && !own.rule.clauses.isEmpty }
+        self.others += last.filter(isPeer).map { UserGroup($0.rule.clauses, at: .all) }
+        self.rules = self.rules.dropLast(last.count) + last.filter { !isPeer($0) }
     }
 
     /// A group at 100 % becomes a rule, which a lower rollout leaves alone, unless it could as well be the rollout's group.

@@ -110,6 +110,7 @@ extension SwitchFlagRequest: ChangeSetRequest {
         if isAlone { draft.warnings += wording.warnings(aboutGroupsLostIn: wanted) }
         if !self.isOn, self.namesUsers {
             draft.warnings += wording.warnings(aboutRowsLostIn: wanted)
+            draft.warnings += wording.warnings(aboutPilotsOf: switches, in: wanted)
             if !self.terms.isLater {
                 draft.reminders = wording.warnings(aboutRepeated: switches, in: present.store)
             }

@@ -127,6 +127,22 @@ struct SwitchWording {
                 : [.replacesOverride(wanted.key, self.list(lost.recipientRows(of: self.flag)))])
     }
 
+    /// The same for the users, companies and whole groups that were on by themselves.
+    func warnings(aboutPilotsOf switches: [FlagSwitch], in wanted: Flag) -> [Phrase] {
+        let (named, left) = (Set(switches.flatMap(\.conditions).map(\.key)), FlagShares(wanted))
+        let isLost = { (condition: [Clause]) in
+            named.contains(condition.key) && left.share(of: condition) == .none
+        }
+        let lost = FlagRanking(self.flag).rows.compactMap { row -> RankedRow? in
+            guard row.share > .none, row.part != .overrides, row.form != .copy else { return nil }
+            if let rule = row.own?.rule { return !rule.isNamed && isLost(rule.clauses) ? row : nil }
+            let rest = row.keeping { isLost([Clause](listing: $0, of: row.field ?? "")) }
+            return rest.list?.values.isEmpty == false ? rest : nil
+        }
+        return lost.isEmpty
+            ? [] : [.replacesPilot(wanted.key, self.list(lost.recipientRows(of: self.flag)))]
+    }
+
     /// The warnings about named users whom a lock can hold, and about the variations of a whole group.
     func warnings(
         aboutLimitsOf switches: [FlagSwitch],

@@ -62,6 +62,12 @@ extension Phrase {
         en: "this deletes the override of flag {0} for {1}; an undo brings it back",
         es: "esto elimina el override del flag {0} para {1}; vuelve si deshaces el cambio"
     )
+    static let replacesPilot = Phrase(
+        en:
+            "this ends the pilot of flag {0} for {1}; an undo brings it back, but removing the exception does not",
+        es:
+            "esto termina el piloto del flag {0} para {1}; vuelve si deshaces el cambio, pero no si quitas la excepción"
+    )
     static let replacesRule = Phrase(
         en: "this deletes the rule {1} of flag {0}; an undo brings it back",
         es: "esto elimina la regla {1} del flag {0}; vuelve si deshaces el cambio"

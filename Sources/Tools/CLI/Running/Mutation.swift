@@ -110,16 +110,16 @@ struct Mutation: Sendable {
 
     /// Whether the stored fields that it has changed do not say who gets the flag.
     private func needsRecipients(_ made: [Difference]) -> Bool {
-        guard let change = made.first(where: { $0.kind == "flag" }) else { return false }
+        guard made.contains(where: { $0.kind == "flag" }) else { return false }
         if case .createFlag(_, let flag) = self.command { return flag.enabled }
-        return self.action == "override" || self.action == "rollout" && change.entries.count > 1
+        return ["override", "rollout"].contains(self.action)
     }
 
     /// Who gets the flag now, if it is on.
     private func recipients(after made: [Difference], in session: ClusterSession) async -> String? {
         guard self.needsRecipients(made), let environment,
             let flag = try? await session.client.getFlag(FlagKey(self.name), in: environment).flag,
-            flag.isServing || self.action == "rollout"
+            self.action == "rollout" ? !flag.targeting.rules.isEmpty : flag.isServing
         else { return nil }
         return try? await FlagSurroundings(of: [flag], in: environment, session).recipients(
             of: flag

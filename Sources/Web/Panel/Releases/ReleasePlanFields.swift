@@ -1,4 +1,5 @@
 internal import BanderaClientProtocol
+internal import BanderaReleases
 internal import BanderaWire
 internal import Changes
 internal import Flags
