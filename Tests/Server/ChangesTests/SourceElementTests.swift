@@ -79,6 +79,23 @@ struct SourceElementTests {
         #expect(try self.served("u --plan E") == [true])
     }
 
+    @Test func aRemovedPlanLeavesAScheduleThatFollowsAnother() throws {
+        func commit(_ plans: String, _ options: String = "") throws {
+            let flag = "key: pay, enabled: true, status: active, rollout_percentage: 100"
+            let file = "flags: [{\(flag), target_plans: [\(plans)]}]\nignore: [state]"
+            try self.git.command("apply -f - --source git \(options) --yes", input: file)
+        }
+        try commit("A, B")
+        try commit("A, C", "--at 48h")
+        try commit("A", "--at 3h")
+        try commit("A, C")
+        try self.admin.run("flag on pay --plan C --only --at 3h")
+        try commit("A, B", "--at 4h")
+        try commit("A")
+        self.admin.cluster.skip(.seconds(49 * 3_600))
+        #expect(try self.served("u --plan A", "u --plan B") == [true, false])
+    }
+
     @Test(arguments: [("qa1", "'plan in A'"), ("qa1, qa2", "'plan in A'"), ("qa1", "'plan in B'")])
     func aCompanyBehindAnExceptionOutlastsACommit(testers: String, rules: String) throws {
         try self.commit()

@@ -84,10 +84,18 @@ struct NamedSource: Sendable {
             return set.sourceName == request.sourceName && set.id != replaced
                 && !anticipated.contains(set.id)
         }
+        // A later schedule was planned on the result of the first, which can hide an edit of the present.
+        let first = Dictionary(
+            store.schedules(of: owner).flatMap { stored in
+                stored.parts.filter { $0.object.kind == .flag }.map { ($0.object, stored.set.id) }
+            }
+        ) { first, _ in first }
         do throws(FlagsError) {
             self.amendments = try merge.amend(
                 schedules,
-                mergesWaitingChanges: store.cluster.format >= FormatLevel.fifth,
+                isMerged: {
+                    store.cluster.format >= FormatLevel.fifth && first[$0] ?? $1.id == $1.id
+                },
                 hasSameTime: hasSameTime
             )
         } catch {

@@ -17,14 +17,14 @@ package struct ScheduleAmendment: Sendable {
     /// - Parameters:
     ///   - settled: whether an object will match the files before the schedule runs.
     ///   - resent: the objects that the files schedule for the same time themselves.
-    ///   - isMerged: whether the cluster merges the files' edits of other elements into the schedule.
+    ///   - isMerged: whether the cluster merges the files' edits of an object's other elements into the schedule.
     init?(
         of stored: StoredChangeSet,
         in current: CurrentState,
         after edits: [ChangedObject: SourceEdit],
         settled: (ChangedObject) -> Bool,
         resent: Set<ChangedObject>,
-        isMerged: Bool
+        isMerged: (ChangedObject) -> Bool
     ) throws(FlagsError) {
         self.set = stored.set
         var runs: [(object: ChangedObject, commands: [Command])] = []
@@ -47,7 +47,9 @@ package struct ScheduleAmendment: Sendable {
                 )
                 if whole != nil { self.redefined.insert(object) }
                 new = whole ?? commands.compactMap(edit.remainder)
-                if isOverruled || new != (isMerged ? commands : old) { self.objects.insert(object) }
+                if isOverruled || new != (isMerged(object) ? commands : old) {
+                    self.objects.insert(object)
+                }
             }
             guard !resent.contains(object) else { continue }
             for command in new { self.rest += try current.dividing(command).map(\.command) }

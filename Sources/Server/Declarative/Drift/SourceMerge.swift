@@ -100,10 +100,10 @@ package struct SourceMerge: Sendable {
     ///
     /// - Parameters:
     ///   - schedules: those that do not run before the files, in order.
-    ///   - mergesWaitingChanges: whether the cluster's format level does that.
+    ///   - isMerged: whether the cluster carries a change of an object into a set.
     package mutating func amend(
         _ schedules: [StoredChangeSet],
-        mergesWaitingChanges: Bool,
+        isMerged: (ChangedObject, ChangeSet) -> Bool,
         hasSameTime: (ChangeSet) -> Bool
     ) throws(FlagsError) -> [ScheduleAmendment] {
         var unsettled = Set(
@@ -125,7 +125,7 @@ package struct SourceMerge: Sendable {
                 after: self.edited,
                 settled: { !unsettled.contains($0) },
                 resent: hasSameTime(stored.set) ? self.written : [],
-                isMerged: mergesWaitingChanges && self.request.terms.at.isEmpty
+                isMerged: { self.request.terms.at.isEmpty && isMerged($0, stored.set) }
             )
             let rest = amendment?.rest.map { ChangePart($0) } ?? Array(stored.parts)
             unsettled.formUnion(self.current.joining(rest).map(\.object))
