@@ -25,7 +25,7 @@ struct RowMerge {
         let merge = ThreeWayMerge(mine: self.mine.contents, theirs: self.theirs.contents) {
             self.base.contents[$0] == $1
         }
-        guard merge.conflicts.isEmpty,
+        guard merge.conflicts.isEmpty, !self.changesRaisedStop,
             ![self.mine, self.theirs, self.base].contains(where: \.isAmbiguous)
         else { return nil }
         var nodes = self.nodes(of: self.mine, in: groups)
@@ -72,6 +72,20 @@ struct RowMerge {
                     return ($0.inTheirs == nil) != (stop.inTheirs == nil) && $0.row.share > .none
                         && $0.row.overlaps(stop.row) && (isUnknown || !$0.row.goesBefore(stop.row))
                 }
+        }
+    }
+
+    /// Whether I end or change a stop that they have moved before a row which gave the flag to its users.
+    private var changesRaisedStop: Bool {
+        self.base.ranking.rows.enumerated().contains { index, stop in
+            guard stop.isStop,
+                let raised = stop.keys.filter({ self.mine.contents[$0] != stop.content })
+                    .compactMap({ self.theirs.position(of: $0, as: stop.content) }).min()
+            else { return false }
+            return self.base.ranking.rows[..<index].contains { row in
+                row.share > .none && row.overlaps(stop)
+                    && row.keys.contains { self.theirs.positions[$0] ?? 0 > raised }
+            }
         }
     }
 

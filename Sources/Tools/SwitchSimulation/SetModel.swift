@@ -11,7 +11,13 @@ struct SetModel {
     /// Groups that a wider one has covered; the switch may forget them.
     private var covered: Set<Set<Int>> = []
 
-    mutating func apply(_ command: SwitchCommand, to members: Set<Int>, among crowd: Crowd) {
+    /// - Parameter spared: the members whose exception stays.
+    mutating func apply(
+        _ command: SwitchCommand,
+        to members: Set<Int>,
+        spared: Set<Int>,
+        among crowd: Crowd
+    ) {
         let (isOn, share) = (command.request.isOn, command.share)
         if command.request.isExclusive {
             (self.shares, self.listed) = ([:], self.listed.mapValues { $0.filter { !$0.value } })
@@ -19,7 +25,8 @@ struct SetModel {
         for attribute in ["user", "company"] where !command.ids(of: attribute).isEmpty {
             // Together with others, a named company is in another group.
             let isOther = share < .all && members.contains { self.listed[attribute]?[$0] != true }
-            for user in members where !isOther || self.listed[attribute]?[user] != true {
+            for user in members.subtracting(spared)
+            where !isOther || self.listed[attribute]?[user] != true {
                 self.listed[attribute, default: [:]][user] = share == .all ? isOn : nil
             }
             if share == .all { return }
@@ -32,7 +39,9 @@ struct SetModel {
             }
             return
         }
-        for part in parts + [members] { self.exceptions[part] = nil }
+        for part in parts + [members] where !part.isSubset(of: spared) {
+            self.exceptions[part] = nil
+        }
         self.covered.formUnion(self.shares.filter { $0.isSubset(of: members) && $1 <= share }.keys)
         self.covered.remove(members)
         self.shares[members] = share

@@ -38,9 +38,12 @@ struct SwitchChoices {
     private var random: SplitMix64
     /// Whether its requests can name two companies.
     private let listsCompanies: Bool
+    /// The requests for groups so far, if it returns to them, as people do who raise a share.
+    private var earlier: [SwitchFlagRequest]?
 
     init(seed: UInt64) {
         (self.random, self.listsCompanies) = (SplitMix64(seed: seed), seed.isMultiple(of: 11))
+        self.earlier = seed.isMultiple(of: 8) ? [] : nil
     }
 
     mutating func chance(_ percent: UInt64) -> Bool { self.random.next(in: 1...100) <= percent }
@@ -65,6 +68,18 @@ struct SwitchChoices {
 
     /// A request that names users, a group or everybody.
     mutating func request(isOn: Bool) -> SwitchFlagRequest {
+        guard let earlier = self.earlier, earlier.count > 1, self.chance(80) else {
+            let request = self.newRequest(isOn: isOn)
+            if request.users.isEmpty, !request.isForEverybody { self.earlier?.append(request) }
+            return request
+        }
+        var request = self.pick(earlier)
+        (request.isOn, request.isExclusive) = (isOn, false)
+        request.rollout = isOn && self.chance(50) ? self.share() : nil
+        return request
+    }
+
+    private mutating func newRequest(isOn: Bool) -> SwitchFlagRequest {
         var request = SwitchFlagRequest(
             organization: SwitchWorld.place.organization,
             environment: SwitchWorld.place.environment,

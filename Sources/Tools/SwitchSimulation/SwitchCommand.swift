@@ -51,6 +51,21 @@ package struct SwitchCommand {
             && !main.condition.isSame(as: self.clauses)
     }
 
+    /// The field of which it lists several values, if these are a group of the flag already.
+    func field(ofGroupIn flag: Flag) -> String? {
+        let groups = FlagGroups(flag)
+        let rules = groups.ownRules.map {
+            UserGroup(flag.audience.clauses + $0.clauses, at: flag.share(of: $0.serve))
+        }
+        guard self.request.isOn, !self.request.isExclusive, let field = self.clauses.listedField,
+            self.clauses[0].values.count > 1,
+            (groups.groups + rules).contains(where: {
+                $0.share > .none && $0.condition.isSame(as: self.clauses)
+            })
+        else { return nil }
+        return field
+    }
+
     private var lists: [(name: String, values: [String])] {
         let request = self.request
         return [

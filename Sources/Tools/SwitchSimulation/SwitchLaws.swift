@@ -55,8 +55,9 @@ package struct SwitchLaws {
                 )
         }
         let mayLose = command.request.isExclusive || command.share < .all && answer.contains("was:")
+        let spared = self.spared(by: command)
         let exceptions = self.entries(giving: false).filter {
-            !Self.names(command, $0) && $0.members != named
+            (!Self.names(command, $0) || $0.members.isSubset(of: spared)) && $0.members != named
         }
         let missed = self.missed(of: named, at: command.share)
         // A lower share takes the flag only from the users above it; a company can be in any plan of the crowd.
@@ -73,6 +74,16 @@ package struct SwitchLaws {
                 self.passing(has.subtracting(had), by: command),
                 "law 4: passed an exception"
             ) ?? self.naming(self.undivided(has.subtracting(had), by: command), "weights ignored")
+    }
+
+    /// The users of a group's list who have an exception of their own, which a new share for that group leaves.
+    func spared(by command: SwitchCommand) -> Set<Int> {
+        guard let field = command.field(ofGroupIn: self.before), let named = command.members else {
+            return []
+        }
+        let stops = self.entries(giving: false).filter { $0.attribute == field }
+        let spared = named.intersection(stops.flatMap(\.members))
+        return spared == named ? [] : spared
     }
 
     /// The users who got the flag from the first percentage of a group, and not with the variation that the weights give them.

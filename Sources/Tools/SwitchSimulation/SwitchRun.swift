@@ -116,7 +116,7 @@ package struct SwitchRun {
         self.script.append("\(command.text)  # \(answer)")
         guard let after = self.world.flag, let members = command.members else { return nil }
         let laws = SwitchLaws(from: before, to: after, among: crowd)
-        self.model?.apply(command, to: members, among: crowd)
+        self.model?.apply(command, to: members, spared: laws.spared(by: command), among: crowd)
         if let broken = laws.violation(by: command, answer: answer)
             ?? laws.naming(
                 self.model?.differences(from: after, among: crowd) ?? [],
@@ -243,13 +243,14 @@ package struct SwitchRun {
         // A company that is named alone is its own group, also in a list of names.
         let namesOneTwice = [(first, second), (second, first)].contains {
             let own = Set($0.ids(of: "company"))
-            return !own.isEmpty && $1.share == .all && own.isSubset(of: $1.ids(of: "company"))
+            return !own.isEmpty && $0.share < .all && $1.share == .all
+                && own.isSubset(of: $1.ids(of: "company"))
         }
         guard first.members != second.members, !namesOneTwice,
             !first.request.isExclusive, !second.request.isExclusive
         else { return nil }
         var worlds: [SwitchWorld] = []
-        var joined: Set<Int> = []
+        var (joined, spared): (Set<Int>, Set<Int>) = ([], [])
         for commands in [[first, second], [second, first]] {
             var world = start
             for command in commands {
@@ -257,6 +258,10 @@ package struct SwitchRun {
                     return nil
                 }
                 if command.isWithinWeights(of: before) { joined.formUnion(command.members ?? []) }
+                // The other command can replace the group, or end the exception of its last value.
+                spared.formUnion(
+                    SwitchLaws(from: before, to: before, among: crowd).spared(by: command)
+                )
             }
             worlds.append(world)
         }
@@ -276,7 +281,7 @@ package struct SwitchRun {
         }
         guard
             let fault = SwitchLaws(from: flags[0], to: flags[1], among: crowd).naming(
-                moved.subtracting(joined),
+                moved.subtracting(joined).subtracting(spared),
                 "law 5: differs if '\(second.text)' comes first"
             ) ?? self.checkNextSteps(in: worlds, after: first, second, among: crowd)
         else { return nil }
@@ -297,6 +302,10 @@ package struct SwitchRun {
             min(first.share, second.share) > .none,
             let share = RolloutPercentage(thousandths: 40_000)
         else {
+            return nil
+        }
+        // At 100 %, nothing tells a segment or a condition that was raised from one that is a pilot.
+        if [first, second].contains(where: { $0.share == .all && !$0.request.condition.isEmpty }) {
             return nil
         }
         var (patch, step) = (FlagPatch(), ReleaseStep(rollout: share, holdMilliseconds: 60_000))

@@ -1,3 +1,4 @@
+import BanderaWire
 import FlagStore
 import Flags
 import PeerProtocol

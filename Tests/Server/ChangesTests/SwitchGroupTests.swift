@@ -176,6 +176,23 @@ struct SwitchGroupTests {
         )
     }
 
+    @Test(arguments: ["plan", "company", "role"], ["99.999%", "100%"])
+    func aNewShareLeavesTheExceptionWithinAList(field: String, share: String) throws {
+        for command in ["create pay", "on pay 25% --\(field) A,B", "off pay --\(field) B"] {
+            try self.admin.run("flag \(command)")
+        }
+        let served = {
+            try ["A", "B"].map {
+                try self.admin.run("evaluate pay --user u --\(field) \($0)")["value"] == true
+            }
+        }
+        let answer = try self.admin.run("flag on pay \(share) --\(field) A,B")
+        #expect(answer["summary"].string.contains("except"))
+        #expect(try served() == [true, false])
+        try self.admin.run("flag on pay --\(field) B")
+        #expect(try served() == [true, true])
+    }
+
     @Test func aRolloutNamesThePilotsThatItLeaves() throws {
         for command in ["create pay", "on pay --if beta=yes", "on pay 50% --everybody"] {
             try self.admin.run("flag \(command)")

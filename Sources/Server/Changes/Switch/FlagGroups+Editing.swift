@@ -5,10 +5,10 @@ internal import Merging
 
 /// The edits of the switch to groups.
 extension FlagGroups {
-    /// Gives a group its share, in place of its earlier one and of its exception.
+    /// Gives a group its share, in place of its earlier one and of an exception.
     ///
     /// - Parameter keepsLists: whether its companies stay in the rules that give the flag to all their users.
-    mutating func add(_ asked: UserGroup, keepsLists: Bool = false) {
+    mutating func add(_ asked: UserGroup, endingExceptionFor named: [Clause], keepsLists: Bool) {
         var group = asked
         let isControlled = self.flag.isControlled
         let hasWeights = !self.flag.targeting.weights.isEmpty && self.main.share > .none
@@ -22,7 +22,7 @@ extension FlagGroups {
         where own.rule.isRearranged && self.isException(own.rule) {
             self.rules[index].rule.id += Rule.rolloutConditionSuffix
         }
-        self.removeException(for: asked.condition)
+        self.removeException(for: named)
         self.removeRules(replacedBy: asked, keepsLists: keepsLists)
         self.readWholeGroups(before: group)
         self.others.removeAll { group.covers($0) || $0.condition.isSame(as: group.condition) }

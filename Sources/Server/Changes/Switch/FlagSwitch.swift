@@ -87,21 +87,22 @@ struct FlagSwitch {
         let keepsLists =
             share < .all && self.parts.count > 1
             && self.parts.map(FlagShares(present).share).contains { $0 < .all }
+        let named = self.withoutExceptions(of: present)
         if let field = condition.listedField {
-            flag.unlist(condition[0].texts, of: field) {
+            flag.unlist(named[0].texts, of: field) {
                 share < .all && !keepsLists || present.isOn($0) != self.isOn
             }
         }
         let level = self.listedLevel
         if self.isOn, level == nil {
             var groups = FlagGroups(flag)
-            groups.add(self.group, keepsLists: keepsLists)
+            groups.add(self.group, endingExceptionFor: named, keepsLists: keepsLists)
             flag = groups.stored(isMeasured: flag.isDivided && groups.groups[0] == self.group)
         }
         var ranking = FlagRanking(flag)
         if let level {
             try ranking.name(
-                condition[0].texts,
+                named[0].texts,
                 at: level,
                 as: self.isOn ? flag.onVariation : flag.offVariation
             )
@@ -109,6 +110,18 @@ struct FlagSwitch {
             ranking.except(condition)
         }
         return ranking.stored()
+    }
+
+    /// Its condition; a new share for a list that is a group already leaves out those of its values that were stopped.
+    private func withoutExceptions(of flag: Flag) -> [Clause] {
+        var condition = self.group.condition
+        guard self.isOn, let field = condition.listedField, condition[0].values.count > 1,
+            FlagShares(flag).share(of: condition) > .none
+        else { return condition }
+        let stops = FlagRanking(flag).rows.filter { $0.isStop && $0.field == field }
+        let stopped = Set(stops.flatMap { $0.listed[field] ?? [] }.map(Value.string))
+        condition[0].values.removeAll(where: stopped.contains)
+        return condition[0].values.isEmpty ? self.group.condition : condition
     }
 
     private func checking(_ flag: Flag, from before: Flag) throws(Obstacle) -> Result {
