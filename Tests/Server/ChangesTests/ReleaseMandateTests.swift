@@ -146,6 +146,20 @@ struct ReleaseMandateTests {
         #expect(try team.rollout() == 10)
     }
 
+    @Test(arguments: ["--plan PRO", "--if tier=gold"], ["--user qa --only", "5% --region MX"])
+    func aRetryHasTheLimitsOfItsRelease(group: String, test: String) throws {
+        let team = try ReleaseTeam()
+        for command in [
+            "flag on pay 10% \(group) --only", "release start pay --steps 50%:manual,100%",
+            "flag emergency-rollback pay --reason errors", "flag on pay \(test) --after-rollback",
+            "release retry pay", "release skip pay",
+        ] { try team.ana.run(command) }
+        let served = try ["--plan PRO --attribute tier=gold", "--user-region MX"].map {
+            try team.admin.run("evaluate pay --user u \($0)")["value"] == true
+        }
+        #expect(served == [true, false])
+    }
+
     @Test func aRetryKeepsAnAudienceThatNoStepSets() throws {
         let team = try ReleaseTeam()
         for command in [

@@ -22,12 +22,15 @@ extension RetryReleaseRequest: ChangeSetRequest {
         start.enabled = true
         start.status = .active
         start.rollout = first.rollout
-        if release.plan.namesUsers {
+        // A test of the fix can have given the rollout other users, whom the release never had.
+        let limits = [first, flag].map { Set(FlagGroups($0).groups[0].condition.map(\.attribute)) }
+        let lacksLimit = !limits[0].isSubset(of: limits[1])
+        if release.plan.namesUsers || lacksLimit {
             start.plans = first.audience.plans
             start.roles = first.audience.roles
             start.companies = first.audience.companies
             start.regions = first.audience.regions
-            if first.rolloutAudience != first.audience {
+            if first.rolloutAudience != first.audience || lacksLimit {
                 start.rules = first.rules(withOwn: FlagGroups(flag).ownRules)
             }
         }
