@@ -60,14 +60,17 @@ struct ScheduleTrial {
         let (had, own, given, expected, has) = (sets[0], sets[1], sets[2], sets[3], sets[4])
         // The authors of the schedules did not know a new stop, so it also holds for the users whom they name.
         let stopped = self.other.stoppedUsers
-        let known = self.other.listedUsers(stoppedIn: base, among: crowd)
+        let known = self.other.listedUsers(in: base, as: false, among: crowd)
         // A list that has become a rule keeps its place behind a scheduled stop.
         let behind =
             base.targeting.rules.contains(where: \.isMovedList)
             ? self.scheduled.flatMap(\.stoppedUsers) : []
+        // A schedule that names a company which is on already has no edit that could outlast its new share.
+        let lowered =
+            self.other.share < .all ? self.other.listedUsers(in: base, as: true, among: crowd) : []
         let gained = own.union(given).subtracting(had)
         let least = own.intersection(given).union(gained).intersection(expected)
-            .subtracting(stopped.union(behind))
+            .subtracting(stopped.union(behind).union(lowered.subtracting(gained)))
         let unlisted = SwitchLaws(from: theirs, to: theirs, among: crowd).unlisted(
             self.other.edits(base, to: theirs) ? stopped.subtracting(given.union(known)) : [],
             against: self.other
@@ -100,9 +103,11 @@ extension SwitchCommand {
         self.request.isOn && !self.request.users.isEmpty ? self.members ?? [] : []
     }
 
-    /// The users of the IDs that it names, and that a flag's targets have turned off.
-    fileprivate func listedUsers(stoppedIn flag: Flag, among crowd: Crowd) -> Set<Int> {
-        let lists = flag.targeting.targets.filter { !flag.givesFeature(variation: $0.variation) }
+    /// The users of the IDs that it names, and that a flag's targets have turned on or off.
+    fileprivate func listedUsers(in flag: Flag, as isOn: Bool, among crowd: Crowd) -> Set<Int> {
+        let lists = flag.targeting.targets.filter {
+            flag.givesFeature(variation: $0.variation) == isOn
+        }
         return Set(
             lists.flatMap { list in
                 let named = self.ids(of: list.level?.rawValue ?? "").filter(list.values.contains)

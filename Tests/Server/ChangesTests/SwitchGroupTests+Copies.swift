@@ -196,6 +196,7 @@ extension SwitchGroupTests {
     @Test(arguments: [
         ("-e staging", ["10%"], "for everybody, or for a share or a group"),
         ("--all-environments", ["25% --plan A"], "for its whole audience, or add a percentage"),
+        ("--all-environments", ["10% --plan A", "25% --plan B"], "or add a percentage"),
         ("-e staging", ["--plan A", "--user ana"], "start at 0 %"),
         ("--all-environments", ["--plan A", "--user ana"], "start at 0 %"),
     ])

@@ -1,3 +1,4 @@
+internal import BanderaReleases
 internal import FlagStore
 package import Flags
 
@@ -95,13 +96,8 @@ package struct ChangeImpact: Hashable, Sendable {
             let switched: [Phrase] = [
                 .mustBeActivated, .mustBeActivatedDespiteDate, .mustBeEnabled, .mustBeRolledOut,
             ]
-            if reasons.contains(where: switched.contains) {
-                // A draft has no earlier users whom the switch would bring back.
-                let isNew = reasons.contains(.mustBeRolledOut) && after.flag(key)?.status == .draft
-                let choice: Phrase =
-                    after.flag(key)?.audience.isEverybody == true
-                    ? .forAllOrSome : .forAudienceOrShare
-                reasons.append(isNew ? choice(Phrase.turnItOn) : .turnItOn)
+            if let flag = after.flag(key), reasons.contains(where: switched.contains) {
+                reasons.append(flag.adviceToTurnOn)
             }
             if !reasons.isEmpty, let value = after.flag(key)?.offValue, value != false {
                 reasons.append(.valueUntilThen(value.excerpt))
@@ -226,6 +222,15 @@ extension Flag {
             before.map(self.isTurnedOff) ?? (self.offValue != true)
         else { return nil }
         return self.offValue
+    }
+
+    /// A draft has no earlier users whom the switch would bring back, so its groups start at 100 %.
+    fileprivate var adviceToTurnOn: Phrase {
+        guard self.status == .draft, self.rollout == .none, !self.isForAnybody else {
+            return .turnItOn
+        }
+        let isForAll = FlagGroups(self).groups[0].condition.isEmpty
+        return (isForAll ? Phrase.forAllOrSome : .forAudienceOrShare)(Phrase.turnItOn)
     }
 
     /// The reasons why nobody has the feature; none after a change that was meant to turn it off.
