@@ -111,6 +111,7 @@ struct RecipientMerge {
             !raised.contains { $0.new == group } || !mine.serving.contains { $0.covers(group) }
         }
         let mains = [theirs, mine].map(\.main.condition.key)
+        let isRule = theirs.main.share > .none && mine.wholeKeys.contains(mains[0])
         var groups = theirs
         // As with the switch, the rollout is for everybody, or else for the smallest share.
         groups.main =
@@ -118,7 +119,7 @@ struct RecipientMerge {
             ?? mains.compactMap { key in all.first { $0.condition.key == key } }.min {
                 $0.share < $1.share
             }
-            ?? all.first ?? UserGroup(theirs.main.condition, at: .none)
+            ?? all.first ?? UserGroup(isRule ? [] : theirs.main.condition, at: .none)
         groups.others = all.filter { $0 != groups.main }
         return groups
     }
@@ -129,7 +130,7 @@ struct RecipientMerge {
             return []
         }
         let (mine, theirs) = (self.mine.serving, self.theirs.serving)
-        let own = Set(mine.map(\.condition.key))
+        let own = self.mine.wholeKeys.union(mine.map(\.condition.key))
         return self.base.serving.compactMap { old in
             guard !own.contains(old.condition.key), mine.contains(where: { $0.covers(old) }) else {
                 return nil
@@ -215,6 +216,11 @@ struct RecipientMerge {
 extension FlagGroups {
     /// The groups with a share, without the flag's audience.
     fileprivate var serving: [UserGroup] { ([self.main] + self.others).filter { $0.share > .none } }
+
+    /// The keys of the conditions whose users a rule gives the flag, like a group at 100 %.
+    fileprivate var wholeKeys: Set<Set<Clause.Key>> {
+        Set(self.ownRules.filter { $0.serve == self.serve(.all) }.map(\.clauses.key))
+    }
 
     fileprivate func changesGroups(of other: FlagGroups) -> Bool {
         self.main != other.main || self.others != other.others

@@ -283,7 +283,7 @@ package struct SwitchRun {
             let fault = SwitchLaws(from: flags[0], to: flags[1], among: crowd).naming(
                 moved.subtracting(joined).subtracting(spared),
                 "law 5: differs if '\(second.text)' comes first"
-            ) ?? self.checkNextSteps(in: worlds, after: first, second, among: crowd)
+            ) ?? self.checkNextSteps(in: worlds, from: start, after: first, second, among: crowd)
         else { return nil }
         for flag in flags { self.note(flag) }
         return fault
@@ -292,6 +292,7 @@ package struct SwitchRun {
     /// Neither does that order decide whom the slider or a release by region reaches afterwards.
     private func checkNextSteps(
         in worlds: [SwitchWorld],
+        from start: SwitchWorld,
         after first: SwitchCommand,
         _ second: SwitchCommand,
         among crowd: Crowd
@@ -308,6 +309,9 @@ package struct SwitchRun {
         if [first, second].contains(where: { $0.share == .all && !$0.request.condition.isEmpty }) {
             return nil
         }
+        let covered = (start.flag?.recipientRows ?? []).filter { !$0.isException }
+            .map { crowd.members($0.group.condition) }
+            .filter { $0.isStrictSubset(of: one) || $0.isStrictSubset(of: other) }
         var (patch, step) = (FlagPatch(), ReleaseStep(rollout: share, holdMilliseconds: 60_000))
         (patch.rollout, step.regions) = (share, ["MX"])
         let (place, key) = (SwitchWorld.place, SwitchWorld.key)
@@ -322,7 +326,8 @@ package struct SwitchRun {
             }
             guard flags.count == 2 else { return nil }
             return SwitchLaws(from: flags[0], to: flags[1], among: crowd).naming(
-                crowd.holders(of: flags[0]).symmetricDifference(crowd.holders(of: flags[1])),
+                crowd.holders(of: flags[0]).symmetricDifference(crowd.holders(of: flags[1]))
+                    .subtracting(covered.joined()),
                 "law 5: \(name) differs if '\(second.text)' comes first"
             )
         }.first

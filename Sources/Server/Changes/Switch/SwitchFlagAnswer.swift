@@ -43,6 +43,10 @@ extension SwitchFlagRequest: ChangeSetRequest {
             ? try self.results(of: switches, aloneOn: flag, in: place, wording, context)
             : try self.results(of: switches, on: start, wording)
         var wanted = results.last?.flag.restoringOverrides(since: flag) ?? start
+        // Without those rules, its group can have a simpler form, which a repetition would write.
+        if self.isOn, let last = switches.last, wanted != results.last?.flag {
+            wanted = (try? last.applied(to: wanted))?.flag ?? wanted
+        }
         try Self.checkControl(of: flag, over: wanted)
         var patch = try Self.patch(
             from: flag,
