@@ -146,7 +146,10 @@ struct ReleaseMandateTests {
         #expect(try team.rollout() == 10)
     }
 
-    @Test(arguments: ["--plan PRO", "--if tier=gold"], ["--user qa --only", "5% --region MX"])
+    @Test(
+        arguments: ["--plan PRO", "--if tier=gold"],
+        ["--user qa --only", "5% --region MX", "5% --plan FREE", "5% --if tier=tin"]
+    )
     func aRetryHasTheLimitsOfItsRelease(group: String, test: String) throws {
         let team = try ReleaseTeam()
         for command in [
@@ -154,7 +157,10 @@ struct ReleaseMandateTests {
             "flag emergency-rollback pay --reason errors", "flag on pay \(test) --after-rollback",
             "release retry pay", "release skip pay",
         ] { try team.ana.run(command) }
-        let served = try ["--plan PRO --attribute tier=gold", "--user-region MX"].map {
+        let users = [
+            "--plan PRO --attribute tier=gold", "--user-region MX --plan FREE --attribute tier=tin",
+        ]
+        let served = try users.map {
             try team.admin.run("evaluate pay --user u \($0)")["value"] == true
         }
         #expect(served == [true, false])

@@ -23,14 +23,16 @@ extension RetryReleaseRequest: ChangeSetRequest {
         start.status = .active
         start.rollout = first.rollout
         // A test of the fix can have given the rollout other users, whom the release never had.
-        let limits = [first, flag].map { Set(FlagGroups($0).groups[0].condition.map(\.attribute)) }
-        let lacksLimit = !limits[0].isSubset(of: limits[1])
-        if release.plan.namesUsers || lacksLimit {
+        let (earlier, groups) = (FlagGroups(first).groups, FlagGroups(flag).groups)
+        let isWider =
+            !groups[0].condition.implies(earlier[0].condition)
+            || groups.contains { own in !earlier.contains { own.condition.implies($0.condition) } }
+        if release.plan.namesUsers || isWider {
             start.plans = first.audience.plans
             start.roles = first.audience.roles
             start.companies = first.audience.companies
             start.regions = first.audience.regions
-            if first.rolloutAudience != first.audience || lacksLimit {
+            if first.rolloutAudience != first.audience || isWider {
                 start.rules = first.rules(withOwn: FlagGroups(flag).ownRules)
             }
         }
