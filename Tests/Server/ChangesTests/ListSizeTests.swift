@@ -78,6 +78,10 @@ struct ListSizeTests {
         ["segment add beta u2 --propose", "segment add beta u3 u4", "proposal approve # --yes"],
         ["segment add beta u2 u3 --at 1h", "segment remove beta u0", "wait"],
         ["segment add beta u2 u3", "segment add beta u4", "undo # --yes"],
+        [
+            "segment add beta u2 --at 2h", "segment add beta u3 u4",
+            "segment remove beta u0 --at 1h", "segment add beta u5 --at 1h", "wait", "wait",
+        ],
     ])
     func anEditOutlastsACrossing(commands: [String]) throws {
         try self.compare(commands.map { ($0, 0) })

@@ -10,6 +10,8 @@ package struct IntendedChange: Sendable {
     package var dueSteps: [Effect] = []
     /// The time for which it is scheduled.
     package var at: Timestamp?
+    /// The state that it starts from, if earlier schedules prepare that.
+    package var outlook: Outlook?
     /// The author, if it is only proposed.
     package var proposer: String?
     /// As in `ChangeSet`.
@@ -71,6 +73,8 @@ extension FlagStore {
             first,
             _ in first
         }
+        let unmerged =
+            change.outlook?.conflicts(in: organization, with: change.effects) ?? Set(conflicts.keys)
         let dependents = self.dependents(stoppedWith: conflicts.keys, of: organization)
         return waiting.sorted { $0.key < $1.key }.compactMap { id, stated -> Phrase? in
             let claims = stated.joined
@@ -80,7 +84,7 @@ extension FlagStore {
             var name: Phrase { stored.set.name(show: show) }
             if let mine = change.at, let theirs = set.at {
                 let isCarried =
-                    mine < theirs && !set.source.isEmpty && conflicts[id] == nil
+                    mine < theirs && !set.source.isEmpty && !unmerged.contains(id)
                     && self.cluster.format >= FormatLevel.fifth
                 if mine < theirs, !isCarried,
                     let conflict = self.conflict(of: stored, withUnplanned: change.effects)

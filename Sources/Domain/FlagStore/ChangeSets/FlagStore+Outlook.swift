@@ -74,6 +74,19 @@ package struct Outlook: Sendable {
         return outlook.merged(parts, of: set).map { self.rebased($0, source: set.source) }
     }
 
+    /// The waiting sets that conflict with a change that runs next; schedules have the edits of the earlier ones by then.
+    package func conflicts(in organization: String, with effects: [Effect]) -> Set<Revision> {
+        var (outlook, store) = (self, self.store)
+        let done = Set(self.sets.map(\.set.id))
+        store.changeSets.remove(of: organization) { done.contains($0.id) }
+        for stored in store.schedules(of: organization) {
+            let parts = outlook.merged(Array(stored.parts), of: stored.set)
+            guard !parts.elementsEqual(stored.parts) else { continue }
+            store.changeSets.replaceParts(of: StoredChangeSet(stored.set, portions: [parts]))
+        }
+        return Set(store.conflicts(in: organization, with: effects).map(\.id))
+    }
+
     /// The parts with the edits of the earlier schedules that were added after their set.
     private mutating func merged(_ parts: [ChangePart], of set: ChangeSet) -> [ChangePart] {
         var stored = StoredChangeSet(set, portions: [parts])

@@ -245,6 +245,7 @@ extension ChangePlan {
         intended.dueSteps = next.takeDueSteps(after: self.effects, since: self.before)
         let effects = self.effects + intended.dueSteps
         intended.at = self.at
+        if !self.outlook.sets.isEmpty { intended.outlook = self.outlook }
         intended.source = self.source
         (intended.proposer, intended.reminders) = (proposer, reminders)
         if let at = self.at {
