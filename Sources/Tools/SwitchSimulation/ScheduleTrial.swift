@@ -66,8 +66,11 @@ struct ScheduleTrial {
             base.targeting.rules.contains(where: \.isMovedList)
             ? self.scheduled.flatMap(\.stoppedUsers) : []
         // A schedule that names a company which is on already has no edit that could outlast its new share.
-        let lowered =
-            self.other.share < .all ? self.other.listedUsers(in: base, as: true, among: crowd) : []
+        let repeated = self.scheduled.filter { $0.request.isOn && self.other.share < .all }
+            .flatMap { $0.listedUsers(in: base, as: true, among: crowd) }
+        let lowered = self.other.listedUsers(in: base, as: true, among: crowd).intersection(
+            repeated
+        )
         let gained = own.union(given).subtracting(had)
         let least = own.intersection(given).union(gained).intersection(expected)
             .subtracting(stopped.union(behind).union(lowered.subtracting(gained)))

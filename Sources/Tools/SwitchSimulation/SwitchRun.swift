@@ -137,6 +137,9 @@ package struct SwitchRun {
                 return broken
             }
         }
+        if let broken = self.world.checkHiddenRows(under: command, from: start, among: crowd) {
+            return broken
+        }
         guard self.choices.chance(30) else {
             return command.request.isOn ? nil : self.checkRemoval(of: command, among: crowd)
         }
@@ -283,54 +286,12 @@ package struct SwitchRun {
             let fault = SwitchLaws(from: flags[0], to: flags[1], among: crowd).naming(
                 moved.subtracting(joined).subtracting(spared),
                 "law 5: differs if '\(second.text)' comes first"
-            ) ?? self.checkNextSteps(in: worlds, from: start, after: first, second, among: crowd)
+            )
+                ?? (self.model == nil
+                    ? nil : worlds.checkNextSteps(after: first, second, among: crowd))
         else { return nil }
         for flag in flags { self.note(flag) }
         return fault
-    }
-
-    /// Neither does that order decide whom the slider or a release by region reaches afterwards.
-    private func checkNextSteps(
-        in worlds: [SwitchWorld],
-        from start: SwitchWorld,
-        after first: SwitchCommand,
-        _ second: SwitchCommand,
-        among crowd: Crowd
-    ) -> String? {
-        // A later group replaces those that it covers, and one at 0 % is named to be the rollout's.
-        guard self.model != nil, let one = first.members, let other = second.members,
-            !one.isSubset(of: other), !other.isSubset(of: one),
-            min(first.share, second.share) > .none,
-            let share = RolloutPercentage(thousandths: 40_000)
-        else {
-            return nil
-        }
-        // At 100 %, nothing tells a segment or a condition that was raised from one that is a pilot.
-        if [first, second].contains(where: { $0.share == .all && !$0.request.condition.isEmpty }) {
-            return nil
-        }
-        let covered = (start.flag?.recipientRows ?? []).filter { !$0.isException }
-            .map { crowd.members($0.group.condition) }
-            .filter { $0.isStrictSubset(of: one) || $0.isStrictSubset(of: other) }
-        var (patch, step) = (FlagPatch(), ReleaseStep(rollout: share, holdMilliseconds: 60_000))
-        (patch.rollout, step.regions) = (share, ["MX"])
-        let (place, key) = (SwitchWorld.place, SwitchWorld.key)
-        let steps: KeyValuePairs<String, Command> = [
-            "the slider": .updateFlag(place, key, patch),
-            "a release in MX": .startRelease(place, key, ReleasePlan(steps: [step])),
-        ]
-        return steps.lazy.compactMap { name, command -> String? in
-            let flags = worlds.compactMap { world -> Flag? in
-                var world = world
-                return (try? world.apply([command])) == nil ? nil : world.flag
-            }
-            guard flags.count == 2 else { return nil }
-            return SwitchLaws(from: flags[0], to: flags[1], among: crowd).naming(
-                crowd.holders(of: flags[0]).symmetricDifference(crowd.holders(of: flags[1]))
-                    .subtracting(covered.joined()),
-                "law 5: \(name) differs if '\(second.text)' comes first"
-            )
-        }.first
     }
 
     /// Starts a release, or completes the running one.

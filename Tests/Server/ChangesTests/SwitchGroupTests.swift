@@ -37,6 +37,18 @@ struct SwitchGroupTests {
         #expect(try self.served() == [false, false, false])
     }
 
+    @Test(arguments: ["on dark --company bank", "override remove dark --for company=bank"])
+    func aCompanyThatAnOverrideHidStaysBehindAnException(command: String) throws {
+        for step in [
+            "on dark --company bank", "override set dark off --for company=bank",
+            "off dark --region AR", command,
+        ] { try self.admin.run("flag \(step)") }
+        let served = try ["AR", "MX"].map {
+            try self.admin.run("evaluate dark --user u --company bank --user-region \($0)")["value"]
+        }
+        #expect(served == [false, true])
+    }
+
     @Test func guardrailsMeasureTheGroupOfTheRolloutAndNameTheOthers() throws {
         let warnings = try self.admin.command("release start dark").error
         #expect(

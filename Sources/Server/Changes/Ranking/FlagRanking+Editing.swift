@@ -39,6 +39,10 @@ extension FlagRanking {
         let key = condition.key
         let isSame = { (row: RankedRow) in row.own?.rule.clauses.key == key }
         self.rows.removeAll { $0.share > .none && isSame($0) }
+        // A company that an override hides takes its place too, for the time after that override.
+        self.rows = self.rows.map { [flag = self.flag] in
+            $0.form == .target && $0.level == .company ? $0.stored(as: .target, in: flag) : $0
+        }
         let row = RankedRow(
             FlagGroups.OwnRule(Rule(if: condition, serve: self.groups.serve(.none))),
             in: self.groups
