@@ -10,11 +10,24 @@ package struct ObjectRow {
     /// `nil` for an action of a later release.
     package let action: HistoryAction?
     /// The object before, of a flag only the fields that changed; null if it did not exist.
-    package let before: Value
+    package fileprivate(set) var before: Value
     /// The same afterwards.
-    package let after: Value
+    package fileprivate(set) var after: Value
     /// The `source` of its change set; empty if it has none.
     package let source: String
+    /// The ID of its change set, or else its revision.
+    fileprivate let change: Revision
+
+    fileprivate init(_ row: Row, _ sets: inout AppliedSets) throws {
+        let id = UInt64(bitPattern: try row.integer("id"))
+        let set = try sets.set(of: id)
+        self.revision = HistoryRowID(id).revision
+        self.actor = try row.text("actor")
+        self.action = HistoryAction(rawValue: try row.text("action"))
+        self.before = Ledger.document(try row.oldValue)
+        self.after = Ledger.document(try row.text("new_value"))
+        (self.source, self.change) = (set?.source ?? "", set?.id ?? self.revision)
+    }
 }
 
 extension Ledger {
@@ -37,31 +50,69 @@ extension Ledger {
                 for _ in 0..<limit {
                     guard let row = try Self.row(of: object, in: organization, at: next, database)
                     else { break }
-                    let id = UInt64(bitPattern: try row.integer("id"))
-                    let revision = HistoryRowID(id).revision
-                    let values = SegmentRow(
-                        before: Self.document(try row.oldValue),
-                        after: Self.document(try row.text("new_value"))
-                    ).whole(given: later)
-                    later = values.before
-                    let change = ObjectRow(
-                        revision: revision,
-                        actor: try row.text("actor"),
-                        action: HistoryAction(rawValue: try row.text("action")),
-                        before: values.before,
-                        after: values.after,
-                        source: try sets.set(of: id)?.source ?? ""
+                    var change = try ObjectRow(row, &sets)
+                    let values = SegmentRow(before: change.before, after: change.after).whole(
+                        given: later
+                    )
+                    (change.before, change.after, later) = (
+                        values.before, values.after, values.before
                     )
                     guard visit(object, change), change.action != .create else { break }
                     next =
                         object.kind == .flag
-                        ? try row.revision("previous_revision") : Revision(revision.rawValue - 1)
+                        ? try row.revision("previous_revision")
+                        : Revision(change.revision.rawValue - 1)
                 }
             }
         }
     }
 
-    private static func document(_ text: String) -> Value { (try? JSONReader.value(text)) ?? .null }
+    /// The same for a segment with its parts, as one row for each change; its lists can lack the entries that stayed.
+    package func visitChanges(
+        of segment: ChangedObject,
+        in organization: String,
+        at revision: Revision,
+        limit: Int,
+        _ visit: (ObjectRow) -> Bool
+    ) throws(LedgerError) {
+        try self.read { database in
+            var sets = try AppliedSets(database)
+            let key = segment.subject
+            var latest: [String: ObjectRow] = [:]
+            func read(_ subject: String, at revision: Revision) throws {
+                let object = ChangedObject(.segment, subject, in: segment.environment)
+                latest[subject] = try Self.row(of: object, in: organization, at: revision, database)
+                    .map { try ObjectRow($0, &sets) }
+            }
+            for subject in [key] + SegmentDefinition(key: key).partKeys {
+                try read(subject, at: revision)
+            }
+            for _ in 0..<limit {
+                guard var joined = latest.values.max(by: { $0.revision < $1.revision }) else {
+                    return
+                }
+                var rows: [String: SegmentRow] = [:]
+                for (subject, row) in latest where row.change == joined.change {
+                    try read(subject, at: Revision(row.revision.rawValue - 1))
+                    // Another segment can have the key of a part.
+                    let document = row.after == .null ? row.before : row.after
+                    if subject == key
+                        || SegmentDefinition.wholeKey(of: subject, in: document) == key
+                    {
+                        rows[subject] = SegmentRow(before: row.before, after: row.after)
+                    }
+                }
+                guard !rows.isEmpty else { continue }
+                let whole = try SegmentRow(joining: rows, of: key)
+                (joined.before, joined.after) = (whole.before, whole.after)
+                guard visit(joined), whole.before != .null else { return }
+            }
+        }
+    }
+
+    fileprivate static func document(_ text: String) -> Value {
+        (try? JSONReader.value(text)) ?? .null
+    }
 
     /// The document of a segment, from which the lists in its rows follow; null for other objects.
     private static func segment(

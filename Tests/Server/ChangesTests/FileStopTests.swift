@@ -186,8 +186,8 @@ struct FileStopTests {
         #expect(try self.served("--user ana", "--user eva") == [true, true])
     }
 
-    @Test(arguments: [3, 17_000])
-    func aFileEditsTheFirstIDsOfABlocklist(size: Int) throws {
+    @Test(arguments: [(3, "add"), (17_000, "add"), (16_384, "add"), (16_385, "remove")])
+    func aFileEditsTheFirstIDsOfABlocklist(size: Int, edit: String) throws {
         let ids = (0..<size).map { "u\($0)" }
         _ = try self.admin.command(
             "segment put blocked --include \(ids.joined(separator: ","))"
@@ -201,8 +201,10 @@ struct FileStopTests {
         }
         try apply(ids[...])
         #expect(try self.served("--user u0", "--user u1") == [false, false])
+        try self.admin.run("segment \(edit) blocked \(edit == "add" ? "ana" : "u2")")
         try apply(ids.dropFirst())
         #expect(try self.served("--user u0", "--user u1") == [true, false])
+        #expect(try self.served("--user ana") == [edit != "add"])
     }
 
     @Test func onlyAnExportThatHadTheStopEndsIt() throws {

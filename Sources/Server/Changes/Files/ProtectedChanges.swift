@@ -12,6 +12,8 @@ struct ProtectedChanges: Sendable {
     private let owner: String
     private let context: PlanningContext
     private var searches: [ChangedObject: Search] = [:]
+    /// By the segment that is stored.
+    private var segments: [ChangedObject: SegmentStopSearch] = [:]
 
     /// Compares differences with the schedules that run later than the request.
     ///
@@ -52,7 +54,7 @@ struct ProtectedChanges: Sendable {
                     mustStay: mustStay
                 )
             } else if object.kind == .segment {
-                search.ids = SegmentStopSearch(
+                self.segments[object] = SegmentStopSearch(
                     of: object.subject,
                     in: place,
                     to: change.after,
@@ -118,12 +120,36 @@ struct ProtectedChanges: Sendable {
         return Protection(
             causes,
             stops: searches.compactMapValues(\.stops),
-            segments: searches.compactMapValues(\.ids),
+            segments: try self.segmentStops(reading: ledger),
             scheduled: searches.mapValues(\.scheduled)
         )
     }
 
-    /// The same, read on another thread.
+    /// Searches the history of whole segments, in which no ID is new because it has moved to or from a part.
+    private func segmentStops(
+        reading ledger: Ledger?
+    ) throws(Status) -> [ChangedObject: SegmentStopSearch] {
+        var searches = self.segments
+        let wholes = Dictionary(grouping: searches) {
+            ChangedObject(.segment, $1.wholeKey, in: $0.environment)
+        }.mapValues { $0.map(\.key) }
+        try Status.reading { () throws(LedgerError) in
+            for (whole, objects) in wholes {
+                try ledger?.visitChanges(
+                    of: whole,
+                    in: self.owner,
+                    at: self.context.store.applied,
+                    limit: ChangeLimits.objectHistoryRowsMax
+                ) { row in
+                    for object in objects { searches[object]?.take(row) }
+                    return objects.contains { searches[$0]?.isOpen == true }
+                }
+            }
+        }
+        return searches
+    }
+
+    /// The `result`, read on another thread.
     func result(in service: ServiceContext) async throws(Status) -> Protection {
         guard !self.searches.isEmpty else { return Protection() }
         return try await service.records(of: self.owner) { ledger throws(Status) in
@@ -144,7 +170,6 @@ private struct Search {
     /// Whether the file changes rules that store groups.
     var replacesGroups = false
     var stops: StopSearch?
-    var ids: SegmentStopSearch?
     /// The schedules of other lists than the file's, by the name and the JSON of each.
     var scheduled: [[String]: Revision] = [:]
     /// The fields whose last change was a rollback or an undo, with its revision.
@@ -152,7 +177,7 @@ private struct Search {
     var causes: [String: DriftCause] = [:]
 
     var isOpen: Bool {
-        !self.open.isEmpty || self.stops?.isOpen == true || self.ids?.isOpen == true
+        !self.open.isEmpty || self.stops?.isOpen == true
     }
 
     /// Protects the fields that a scheduled command gives the file's value.
@@ -175,7 +200,6 @@ private struct Search {
     /// Any earlier value counts, because people often try a fix before they roll back.
     mutating func take(_ row: ObjectRow) {
         self.stops?.take(row)
-        self.ids?.take(row)
         guard !self.open.isEmpty else { return }
         let before = ObjectFields(row.before)
         for name in before.differing(from: ObjectFields(row.after)).intersection(self.open) {

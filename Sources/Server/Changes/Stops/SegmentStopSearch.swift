@@ -3,14 +3,12 @@ internal import FlagStore
 internal import Flags
 internal import Ledger
 
-/// Finds in the history of a stored segment who added the IDs that keep a flag from somebody, and that another version lacks.
+/// Finds who added the IDs of a stored segment that keep a flag from somebody, and that another version lacks.
 struct SegmentStopSearch: Sendable {
     /// The key of the segment, if the stored one is a part of it.
     let wholeKey: String
     /// By the name of their list: the IDs that must stay, and the last revision that added one.
     private(set) var found: [String: (ids: [String], revision: Revision)] = [:]
-    /// Whether it is a part that an edit has begun, and not the creation of its segment.
-    private let isLaterPart: Bool
     private let mustStay: @Sendable (ObjectRow) -> Bool
     /// The IDs whose origin is not known yet.
     private var open: [String: Set<String>] = [:]
@@ -25,10 +23,8 @@ struct SegmentStopSearch: Sendable {
         _ store: FlagStore,
         mustStay: @escaping @Sendable (ObjectRow) -> Bool
     ) {
-        guard let stored = store.segment(place, key) else { return nil }
-        let present = stored.definition
+        guard let present = store.segment(place, key)?.definition else { return nil }
         (self.wholeKey, self.mustStay) = (present.wholeKey, mustStay)
-        self.isLaterPart = store.segment(place, present.wholeKey)?.createdAt != stored.createdAt
         // A part also ends when its list becomes short.
         guard version != .null || present.wholeKey != key else { return nil }
         for (name, ids) in ["excluded": present.excluded, "included": present.included] {
@@ -43,16 +39,16 @@ struct SegmentStopSearch: Sendable {
 
     var isOpen: Bool { !self.open.isEmpty }
 
-    /// Takes the next older change of the segment.
+    /// Takes the next older change of the whole segment.
     mutating func take(_ row: ObjectRow) {
         for (name, ids) in self.open {
-            let older = ids.intersection(Self.list(name, of: row.before))
-            self.open[name] = older.isEmpty ? nil : older
+            let added = ids.intersection(Self.list(name, of: row.after))
+                .subtracting(Self.list(name, of: row.before))
+            guard !added.isEmpty else { continue }
+            self.open[name] = added.count < ids.count ? ids.subtracting(added) : nil
             // The first IDs of a segment are its definition.
-            guard older.count < ids.count, row.before != .null || self.isLaterPart,
-                self.mustStay(row)
-            else { continue }
-            self.found[name, default: ([], row.revision)].ids += ids.subtracting(older).sorted()
+            guard row.before != .null, self.mustStay(row) else { continue }
+            self.found[name, default: ([], row.revision)].ids += added.sorted()
         }
     }
 
