@@ -148,12 +148,22 @@ struct ListSizeTests {
         #expect(rows.count == 2 && rows[1].contains("+zoe") && !rows[1].contains("part"), "\(rows)")
     }
 
+    @Test(.fullSize) func noPageOfThePanelCutsACrossing() throws {
+        let user = try Copy(ballast: Self.edge + 1).author
+        try user.run("segment add beta zoe")
+        for number in 0..<42 { try user.run("segment add beta y\(number)") }
+        let page = try user.visitor().page("audit?kind=segment").text
+        #expect(page.contains("y41") && page.firstMatch(of: /x\d+/) == nil, "\(page)")
+    }
+
     @Test(.fullSize) func aLongListHasOneNameOneHistoryAndOneTag() throws {
         let copy = try Copy(ballast: Self.edge + 100)
         let id = try copy.author.run("segment put beta --description Pilots --propose")["revision"]
         let added = try copy.author.run("segment add beta zoe")["revision"]
         let path = "\(Acme.production)/segments/beta"
         #expect(try copy.author.get(path)["revision"] == added)
+        let listed = try copy.author.get("\(Acme.production)/segments")["segments"].array
+        #expect(listed.first { $0["key"] == "beta" }?["revision"] == added)
         try copy.reviewer.run("proposal approve \(id) --yes")
         #expect(try copy.author.run("segment get beta")["description"] == "Pilots")
         for filter in ["", "&kind=segment"] {

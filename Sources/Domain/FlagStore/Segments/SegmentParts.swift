@@ -154,8 +154,14 @@ extension Segment {
 
     /// The segment as people see it: with the entries of its parts, and their last change.
     package func joined(_ lookup: (String) -> Segment?) -> Segment {
-        var whole = self
+        var whole = self.stamped(lookup)
         whole.definition = self.definition.joined(lookup)
+        return whole
+    }
+
+    /// The stored segment with the last change of its parts, so that its revision is a basis for edits of its list.
+    package func stamped(_ lookup: (String) -> Segment?) -> Segment {
+        var whole = self
         for part in self.definition.parts(lookup) where part.revision > whole.revision {
             (whole.revision, whole.updatedAt, whole.updatedBy) = (
                 part.revision, part.updatedAt, part.updatedBy

@@ -71,12 +71,14 @@ extension SegmentsRequest: ServedRequest {
         let isPerson = context.caller.mayReadNames
         try TextSearch.check(self.search)
         return try await context.compute(for: self.environment.organization) {
+            let lookup = { view.compiledSegment($0)?.segment }
             let segments =
                 self.key.isEmpty
                 ? view.segments(after: self.after.isEmpty ? nil : self.after)
-                : view.segment(stampedAsWhole: self.key).map { [$0] } ?? []
+                : lookup(self.key).map { [$0] } ?? []
             let search = TextSearch(self.search)
             let found = segments.lazy.filter { search.matches([$0.key, $0.definition.name]) }
+                .map { $0.stamped(lookup) }
             let page = AnswerPage(found, limit: self.limit, bytesMax: bytesMax) {
                 SegmentsResponse(revision: revision, segments: [$0])
             }
@@ -86,17 +88,6 @@ extension SegmentsRequest: ServedRequest {
                 hasMore: page.hasMore
             )
         }
-    }
-}
-
-extension EnvironmentView {
-    /// A stored segment with the last change of its parts, so that its revision is a basis for edits of its list.
-    fileprivate func segment(stampedAsWhole key: String) -> Segment? {
-        let lookup = { self.compiledSegment($0)?.segment }
-        guard let stored = lookup(key) else { return nil }
-        var segment = stored.joined(lookup)
-        segment.definition = stored.definition
-        return segment
     }
 }
 

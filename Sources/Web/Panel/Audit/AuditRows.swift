@@ -32,7 +32,13 @@ struct AuditRows {
         var request = request
         request.limit = UInt32(PanelLimits.rowsMax)
         for _ in 0..<PanelLimits.auditReadsMax {
-            let answer = try await ask(request)
+            var answer = try await ask(request)
+            // Some of the rows of a long list would show IDs as added or removed that have only moved.
+            if answer.hasMore, let cut = answer.rows.last?.segmentChange,
+                let end = answer.rows.firstIndex(where: { $0.segmentChange == cut }), end > 0
+            {
+                answer.rows.removeSubrange(end...)
+            }
             // A search for revisions lists every part.
             var groups = Self.groups(of: answer.rows, nestsParts: request.after == 0)
             self.next = answer.hasMore ? answer.rows.last?.id : nil
