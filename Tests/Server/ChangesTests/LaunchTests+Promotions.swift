@@ -33,6 +33,16 @@ extension LaunchTests {
         }
     }
 
+    @Test func aPromotionSaysThatAWiderConditionRaisesAGroup() throws {
+        try self.run(
+            "flag on pay --if seats>200 -e staging",
+            "flag on pay --if seats>100 -e staging",
+            "flag on pay 0.001% --if seats>200"
+        )
+        let warnings = try self.admin.command(Self.promote).error
+        #expect(warnings.contains("does not limit") && !warnings.contains("turn it on for them"))
+    }
+
     @Test func aCompanyThatIsFinishedInTheSourceKeepsItsShareInTheTarget() throws {
         try self.run(
             "flag on pay 50% --company bank -e staging",

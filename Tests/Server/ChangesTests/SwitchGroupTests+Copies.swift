@@ -154,6 +154,26 @@ extension SwitchGroupTests {
         #expect(try self.served(after: commands, [""]) == [true])
     }
 
+    @Test(
+        arguments: ["emergency-rollback pay --reason x", "on pay 0%", "rollout pay 0"],
+        ["", "--user eva", "--plan B", "50% --if os=ios"]
+    )
+    func aPromotionKeepsTheGroupOfAPausedShare(pause: String, source: String) throws {
+        let commands = [
+            "flag on pay 30% --plan A", "flag \(pause)", "flag on pay \(source) -e staging",
+            "PROMOTE", "PROMOTE", "flag on pay 99.999% --after-rollback",
+        ]
+        let users = ["--plan A", "--plan B --attribute os=ios"]
+        #expect(try self.served(after: commands, users) == [true, false])
+    }
+
+    @Test func aPromotionKeepsAGroupThatWasNamedForARelease() throws {
+        let commands = [
+            "flag on pay 0% --plan A", "flag on pay -e staging", "PROMOTE", "flag on pay 99.999%",
+        ]
+        #expect(try self.served(after: commands, ["--plan A", "--plan B"]) == [true, false])
+    }
+
     @Test(arguments: ["on pay --company shop --only", "off pay --company bank"])
     func anOverrideEndsWithTheTargetThatItRepeats(change: String) throws {
         let commands = [

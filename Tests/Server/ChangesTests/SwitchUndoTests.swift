@@ -22,6 +22,18 @@ struct SwitchUndoTests {
         #expect(try ana.request("POST", "\(Acme.path)/undo").status == 409)
     }
 
+    @Test(arguments: [[], ["on dark --company bank"]], ["--user qa", "5% --region MX"])
+    func onBringsBackTheUsersFromBeforeAnUndoneTest(pilots: [String], test: String) throws {
+        for command in pilots + ["on dark 30% --plan A", "emergency-rollback dark --reason x"] {
+            try self.admin.run("flag \(command)")
+        }
+        try self.admin.run("flag on dark \(test) --only --after-rollback")
+        try self.admin.run("undo")
+        try self.admin.run("flag on dark --after-rollback")
+        let flag = try self.admin.flag("dark")
+        #expect(flag.values(of: "rollout_percentage", "target_plans") == [30, ["A"]])
+    }
+
     @Test func eachUndoGoesOneMoreChangeBack() throws {
         let ana = try self.admin.addMember("ana")
         for share in [10, 20, 30] { try ana.run("flag on dark \(share)%") }

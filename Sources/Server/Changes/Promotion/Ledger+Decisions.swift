@@ -1,3 +1,4 @@
+internal import BanderaClientProtocol
 internal import BanderaReleases
 internal import BanderaWire
 internal import Declarative
@@ -38,6 +39,46 @@ extension Ledger {
                     ?? true
             )
         }
+    }
+
+    /// Whether a flag's rollout was above 0 %, or the switch has named its groups.
+    func hasUsedGroups(of flag: Flag, in place: EnvironmentID) throws(Status) -> Bool {
+        var (members, isUsed) = (flag.document.fields, false)
+        try self.visitRows(of: flag, in: place) { row in
+            let later = members
+            members.merge(row.before.fields) { $1 }
+            isUsed = ![.null, 0].contains(row.before[Flag.Field.rollout.rawValue])
+            if !isUsed, row.source == ChangeSet.switchSource {
+                let groups = [members, later].map { try? FlagGroups(Flag(members: $0)).groups }
+                isUsed = groups[0] != groups[1]
+            }
+            return !isUsed
+        }
+        return isUsed
+    }
+
+    /// The states of a flag after some of its latest changes, without those that an undo has taken back.
+    func lastingStates(
+        of flag: Flag,
+        in place: EnvironmentID,
+        among rows: [HistoryRow]
+    ) throws(Status) -> [Flag] {
+        var undos: Set<Revision> = []
+        try self.visitRows(of: flag, in: place) { row in
+            if row.source == UndoRequest.source { undos.insert(row.revision) }
+            return row.revision > rows.last?.revision ?? row.revision
+        }
+        var (states, rest): ([Flag], _) = ([], rows[...])
+        while let row = rest.popFirst() {
+            states.append(row.after)
+            guard undos.contains(row.revision),
+                let restored = rest.firstIndex(where: {
+                    $0.after.definition == row.after.definition
+                })
+            else { continue }
+            rest = rest[restored...]
+        }
+        return states
     }
 
     /// The IDs and groups that the switch or a release has ended or put under a wider share, and not named since.

@@ -17,11 +17,23 @@ extension Promotion {
             && self.included.isDisjoint(with: Flag.audienceFields)
     }
 
+    /// The target's groups if all are at 0 % for a while, as after a rollback; none if they have only been promoted.
+    func pausedGroups(of present: Flag) throws(Status) -> [UserGroup] {
+        let groups = FlagGroups(present).groups
+        guard self.keepsShares, groups.allSatisfy({ $0.share == .none }),
+            case let limited = groups.filter({ !$0.condition.isEmpty }), !limited.isEmpty,
+            let recorded = self.recorded.store.flag(self.target, present.key)?.flag
+        else { return [] }
+        if recorded.rollout > .none { return limited }
+        return try self.context.ledger?.hasUsedGroups(of: recorded, in: self.target) == true
+            ? limited : []
+    }
+
     /// The source's flag without the targets and rules for groups that the target has limited, or that its switch has ended.
-    func yielding(_ promoted: Flag, to present: Flag) throws(Status) -> Flag {
+    func yielding(_ promoted: Flag, to present: Flag, paused: [UserGroup]) throws(Status) -> Flag {
         guard self.keepsShares, promoted.targeting != present.targeting else { return promoted }
         let shares = FlagShares(present)
-        var held = shares.limited
+        var held = shares.limited + paused
         if FlagShares(promoted).exceeds(shares),
             let recorded = self.recorded.store.flag(self.target, present.key)?.flag
         {
@@ -34,15 +46,18 @@ extension Promotion {
 
     /// Gives a definition the target's groups, or else its other percentages.
     ///
-    /// - Parameter original: `promoted` after it has yielded.
+    /// - Parameters:
+    ///   - original: `promoted` after it has yielded.
+    ///   - isPaused: whether it has `pausedGroups`.
     mutating func keepShares(
         of present: Flag,
         in wanted: inout FlagDefinition,
         from original: Flag,
-        insteadOf promoted: Flag
+        insteadOf promoted: Flag,
+        isPaused: Bool
     ) throws(Status) {
         let hasYielded = original.targeting != promoted.targeting
-        let isDecided = hasYielded ? true : try self.hasOwnAudience(present, promoted)
+        let isDecided = hasYielded || isPaused ? true : try self.hasOwnAudience(present, promoted)
         let (own, given) = (FlagGroups(present).groups, FlagGroups(original).groups)
         var hasOtherGroups = false
         if !self.keepsShares || !promoted.needsGroups(of: present, isDecided: isDecided)
@@ -52,12 +67,14 @@ extension Promotion {
             let source = self.context.portableDefinition(of: original, in: self.source)
             self.keepPercentages(of: present, in: &wanted, from: source)
             if isDecided { wanted.audience = present.audience }
-            if self.keepsShares, present.rollout == .none,
+            if self.keepsShares, !isPaused, present.rollout == .none,
                 wanted.audience != present.audience || !present.isServing
             {
                 self.warnOfEmptyGroups(of: original, in: wanted)
             }
-        } else if !hasYielded, !present.isControlled, own.allSatisfy({ $0.share == .none }) {
+        } else if !hasYielded, !isPaused, !present.isControlled,
+            own.allSatisfy({ $0.share == .none })
+        {
             self.clearShares(of: original, in: &wanted)
         } else if self.kept.contains(.rules) {
             wanted.audience = present.audience
@@ -76,8 +93,13 @@ extension Promotion {
         }
         guard self.chosen.contains(present.key), hasYielded || hasOtherGroups else { return }
         let withheld = hasYielded ? promoted.recipientRows.groups(lackingIn: original) : []
-        if !withheld.isEmpty {
-            self.draft.warnings.append(.sharesStay(present.key, self.target, self.list(withheld)))
+        let byRaising = Dictionary(grouping: withheld) { [result = present.with(wanted)] in
+            SwitchOutcome(turning: true, for: $0.group, from: present, to: result)?.hasGains
+                != false
+        }
+        for (warning, isRaised) in [(Phrase.sharesStay, false), (.sharesRise, true)] {
+            guard let rows = byRaising[isRaised] else { continue }
+            self.draft.warnings.append(warning(present.key, self.target, self.list(rows)))
         }
         if withheld.isEmpty || hasOtherGroups {
             self.draft.warnings.append(.groupsStay(present.key, self.target))

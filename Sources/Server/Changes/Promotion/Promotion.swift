@@ -93,9 +93,11 @@ struct Promotion {
         of promoted: Flag,
         over present: Flag?
     ) throws(Status) -> FlagDefinition {
-        let original =
-            try present.map { (flag) throws(Status) in try self.yielding(promoted, to: flag) }
-            ?? promoted
+        var (original, paused): (Flag, [UserGroup]) = (promoted, [])
+        if let present {
+            paused = try self.pausedGroups(of: present)
+            original = try self.yielding(promoted, to: present, paused: paused)
+        }
         var wanted = self.context.portableDefinition(of: original, in: self.source)
         let own = present?.definition ?? .draft(original.key)
         for field in self.kept.inOrder { wanted.take(field, from: own) }
@@ -105,7 +107,13 @@ struct Promotion {
             if self.kept.contains(.overrides) { wanted.removeMovedOverrides() }
             return wanted
         }
-        try self.keepShares(of: present, in: &wanted, from: original, insteadOf: promoted)
+        try self.keepShares(
+            of: present,
+            in: &wanted,
+            from: original,
+            insteadOf: promoted,
+            isPaused: !paused.isEmpty
+        )
         wanted.salt = own.salt
         wanted.bucketBy = own.bucketBy
         let uncontrolled = wanted

@@ -349,7 +349,9 @@ extension SwitchFlagRequest: ChangeSetRequest {
         guard flag.rollout == .none, !flag.isServing || !flag.isForAnybody else { return flag }
         var start = flag
         let page = try history()
-        let past = page?.rows.lazy.map(\.after).first { $0.isServing && $0.isForAnybody }
+        let rows = page?.rows ?? []
+        let lasting = try context.ledger?.lastingStates(of: flag, in: place, among: rows) ?? []
+        let past = (lasting + rows.map(\.after)).first { $0.isServing && $0.isForAnybody }
         if let restored = past.flatMap(flag.restoringShares) {
             start = restored
         } else if !flag.isForAnybody || flag.status == .rolledBack && past?.rollout ?? .none > .none

@@ -105,6 +105,12 @@ extension Phrase {
         es:
             "el flag {0} conserva sus propios porcentajes en {1} para {2}: para dárselo a todos ellos, enciéndelo allí para ellos"
     )
+    static let sharesRise = Phrase(
+        en:
+            "in {1}, the percentage of flag {0} for {2} does not limit those whom another promoted rule or target includes",
+        es:
+            "en {1}, el porcentaje del flag {0} para {2} no limita a quienes incluya otra regla o lista promovida"
+    )
     static let promotedPassExceptions = Phrase(
         en: "flag {0} is turned on in {1} for {2} ahead of the exception for {3}, as in the source",
         es:
