@@ -41,7 +41,8 @@ extension FlagRanking {
         self.rows.removeAll { $0.share > .none && isSame($0) }
         // A company that an override hides takes its place too, for the time after that override.
         self.rows = self.rows.map { [flag = self.flag] in
-            $0.form == .target && $0.level == .company ? $0.stored(as: .target, in: flag) : $0
+            $0.form == .target && $0.level == .company && $0.share > .none
+                ? $0.stored(as: .target, in: flag) : $0
         }
         let row = RankedRow(
             FlagGroups.OwnRule(Rule(if: condition, serve: self.groups.serve(.none))),

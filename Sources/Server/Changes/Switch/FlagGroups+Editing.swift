@@ -124,7 +124,7 @@ extension FlagGroups {
         let all = (isKept ? [old] : []) + self.others.filter { $0.share > .none }
         let whole = self.ownRules.filter { !$0.isMovedList }.map(self.group)
         let wider = all + whole.filter { $0.share == .all }
-        let open = all.filter { group in !wider.contains { $0.covers(group) && !group.covers($0) } }
+        let open = all.filter { !$0.isInside(wider) }
         let candidates = open.filter {
             $0.share < .all
                 || added.share > .none && ($0 == old || $0.condition.isAudience)
@@ -150,7 +150,8 @@ extension FlagGroups {
         else { return }
         let last = self.rules.reversed().prefix { self.isWholeGroup($0.rule) }.reversed()
         let isPeer = { (own: OwnRule) in own.rule.clauses.isAudience && !own.rule.clauses.isEmpty }
-        self.others += last.filter(isPeer).map { UserGroup($0.rule.clauses, at: .all) }
+        let peers = last.filter(isPeer).map { UserGroup($0.rule.clauses, at: .all) }
+        self.others += peers.filter { !$0.isInside(peers) }
         self.rules = self.rules.dropLast(last.count) + last.filter { !isPeer($0) }
     }
 
@@ -228,6 +229,13 @@ extension Rule {
         var rest = self
         rest.setClauses([list])
         return list.values.isEmpty ? nil : rest
+    }
+}
+
+extension UserGroup {
+    /// Whether one of some groups includes all its users, and more.
+    fileprivate func isInside(_ groups: [UserGroup]) -> Bool {
+        groups.contains { $0.covers(self) && !self.covers($0) }
     }
 }
 
