@@ -170,6 +170,20 @@ extension SwitchTests {
         #expect(try self.run("on two") == "two is on for \(who) in production (was: nobody)")
     }
 
+    @Test(arguments: [("0% --company bank", true), ("0% --everybody", false)])
+    func aReleaseNamesItsGroupWithoutAShare(share: String, isLimited: Bool) throws {
+        for group in ["--company bank,shop", "0% --company bank", share] {
+            try self.admin.run("flag on dark \(group)")
+        }
+        let start = try self.admin.command("release start dark --steps 50%:manual,100%")
+        #expect(start.error.contains("only for its group at 0 %") == isLimited)
+        try self.admin.run("release skip dark")
+        #expect(
+            try self.admin.run("evaluate dark --user u")["value"]
+                == JSON(booleanLiteral: !isLimited)
+        )
+    }
+
     @Test func anUndoAfterAnApprovalSaysHowToStopTheRelease() throws {
         try self.admin.run("release start dark --turn-on --steps 20%:manual,60%:manual,100%")
         try self.admin.run("release approve dark")

@@ -31,6 +31,23 @@ struct SwitchTests {
         #expect(try self.gets("--company globex") && !self.gets("--company other"))
     }
 
+    @Test func aFlagWhosePilotHasEndedIsNotProposedForEverybody() throws {
+        for command in ["on dark --company globex", "off dark --company globex", "off dark"] {
+            try self.admin.run("flag \(command)")
+        }
+        let page = try self.panel.visit("\(Visitor.home)/do/flag-switch", ["switch": "on dark"])
+        #expect(page.text.contains(#"value="some" checked"#))
+    }
+
+    @Test func aReopenedFlagIsOfferedItsEarlierShare() throws {
+        try self.admin.run("flag on dark 40% --plan A")
+        try self.admin.run("flag emergency-rollback dark --reason errors")
+        let answer = try self.admin.command("flag reopen dark -o table")
+        #expect(!(answer.output + answer.error).contains("whole audience"))
+        let page = try self.panel.visit("\(Visitor.home)/do/flag-switch", ["switch": "on dark"])
+        #expect(page.text.contains("As before") && page.text.contains("40"))
+    }
+
     @Test func aDeveloperProposesAnExceptionForAPastedColumn() throws {
         try self.admin.run("flag on dark")
         try self.admin.requireApproval()

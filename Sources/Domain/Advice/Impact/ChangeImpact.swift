@@ -97,7 +97,7 @@ package struct ChangeImpact: Hashable, Sendable {
                 .mustBeActivated, .mustBeActivatedDespiteDate, .mustBeEnabled, .mustBeRolledOut,
             ]
             if let flag = after.flag(key), reasons.contains(where: switched.contains) {
-                reasons.append(flag.adviceToTurnOn)
+                reasons.append(flag.adviceToTurnOn(since: before.flag(key)))
             }
             if !reasons.isEmpty, let value = after.flag(key)?.offValue, value != false {
                 reasons.append(.valueUntilThen(value.excerpt))
@@ -224,11 +224,11 @@ extension Flag {
         return self.offValue
     }
 
-    /// A draft has no earlier users whom the switch would bring back, so its groups start at 100 %.
-    fileprivate var adviceToTurnOn: Phrase {
-        guard self.status == .draft, self.rollout == .none, !self.isForAnybody else {
-            return .turnItOn
-        }
+    /// A draft that was not reopened has no earlier users whom the switch would bring back, so its groups start at 100 %.
+    fileprivate func adviceToTurnOn(since before: Flag?) -> Phrase {
+        guard self.status == .draft, before?.isStopped != true, self.rollout == .none,
+            !self.isForAnybody
+        else { return .turnItOn }
         let isForAll = FlagGroups(self).groups[0].condition.isEmpty
         return (isForAll ? Phrase.forAllOrSome : .forAudienceOrShare)(Phrase.turnItOn)
     }

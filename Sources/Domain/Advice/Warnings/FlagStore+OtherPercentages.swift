@@ -82,13 +82,21 @@ extension Flag {
         }?.clauses
     }
 
-    /// Names the group that the steps of a plan change, if the flag has several with a condition.
+    /// Names the group that the steps of a plan change, if the flag has several, or if no answer shows it because it has no share.
     fileprivate func warnings(aboutGroupOf plan: ReleasePlan) -> [Phrase] {
-        guard plan.namesUsers, self.targeting.storesGroups else { return [] }
         var groups = FlagGroups(self)
         groups.chooseMain(for: plan)
-        guard !groups.others.isEmpty, !groups.main.condition.isEmpty else { return [] }
-        return [.stepsChangeOneGroup(self.key, Phrase.condition(groups.main.condition))]
+        if plan.namesUsers, !groups.others.isEmpty, !groups.main.condition.isEmpty {
+            return [.stepsChangeOneGroup(self.key, Phrase.condition(groups.main.condition))]
+        }
+        let idle = groups.groups[0]
+        guard self.status != .draft, idle.share == .none, !idle.condition.isEmpty else { return [] }
+        var last = self
+        for step in plan.steps { StepEffect(step, of: plan).apply(to: &last, movesGroups: true) }
+        let reached = FlagGroups(last).groups
+        guard reached.count == 1, reached[0].condition.contains(where: idle.condition.contains)
+        else { return [] }
+        return [.releaseRaisesIdleGroup(self.key, Phrase.condition(reached[0].condition))]
     }
 
     fileprivate func unmeasuredGroups(joinsLists: Bool) -> [Phrase] {

@@ -18,6 +18,12 @@ extension Phrase {
         en: "flag {0} has several groups, and the lists of these steps change only this one: {1}",
         es: "el flag {0} tiene varios grupos, y las listas de estos pasos solo cambian este: {1}"
     )
+    static let releaseRaisesIdleGroup = Phrase(
+        en:
+            "this release of flag {0} is only for its group at 0 %: {1}; for a release to all, turn the flag on for everybody at 0 % before it starts",
+        es:
+            "este lanzamiento del flag {0} es solo para su grupo al 0 %: {1}; para lanzarlo a todos, enciende el flag para todos al 0 % antes de iniciarlo"
+    )
     static let groupIsUnmeasured = Phrase(
         en:
             "flag {0} does not measure this group: {1}; to measure it, put the groups into one segment, and turn the flag on only for a percentage of that",

@@ -187,9 +187,9 @@ extension Phrase {
     )
     package static let onForWhom = Phrase(
         en:
-            "the earlier users of flag {0} cannot be brought back: say who gets it, or give it to all, as in 'bandera flag on {1} 100% -e {2}'",
+            "the earlier users of flag {0} cannot be brought back: say who gets it, or give it to all, as in 'bandera flag on {1} --everybody -e {2}'",
         es:
-            "no se pueden recuperar los usuarios anteriores del flag {0}: indica quién lo recibe, o dáselo a todos, como en 'bandera flag on {1} 100% -e {2}'"
+            "no se pueden recuperar los usuarios anteriores del flag {0}: indica quién lo recibe, o dáselo a todos, como en 'bandera flag on {1} --everybody -e {2}'"
     )
     package static let alsoForOthers = Phrase(
         en:
@@ -300,9 +300,9 @@ extension Phrase {
     )
     static let passesException = Phrase(
         en:
-            "flag {0} was not changed: {1} could not apply within the company; to give the flag to all its users, run 'bandera flag override set {2} {3} --for company={4} -e {5}'",
+            "flag {0} was not changed: the company would also get it where {1} keeps it off; to give the flag to all its users, run 'bandera flag override set {2} {3} --for company={4} -e {5}'",
         es:
-            "el flag {0} no cambió: {1} no podría aplicarse dentro de la empresa; para dar el flag a todos sus usuarios, ejecuta 'bandera flag override set {2} {3} --for company={4} -e {5}'"
+            "el flag {0} no cambió: la empresa también lo recibiría donde {1} lo mantiene apagado; para dar el flag a todos sus usuarios, ejecuta 'bandera flag override set {2} {3} --for company={4} -e {5}'"
     )
     static let settleScheduleFirst = Phrase(
         en: "{0}; cancel that change set, or take it over first",

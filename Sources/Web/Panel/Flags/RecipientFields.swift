@@ -32,15 +32,23 @@ struct RecipientFields: PanelView {
         let result = { (plan: PlanView?) in
             plan?.after.flag(context.environment, flag.key)?.definition
         }
+        var usual = self.choices[0]
         // Its earlier users are a choice only if they can be brought back, and are not everybody.
-        if isOn, !flag.isServing || form["who"] != Choice.some.rawValue,
-            let usual = try? await context.plan(self.request),
-            result(try? await context.plan(forAll)) != result(usual)
-        {
-            self.choices.insert(.before, at: 0)
-            self.startsGroups = flag.status == .draft && result(usual)?.rollout != flag.rollout
+        if isOn, !flag.isServing || form["who"] != Choice.some.rawValue {
+            do {
+                let restored = result(try await context.plan(self.request))
+                if restored != result(try? await context.plan(forAll)) {
+                    usual = .before
+                    self.choices.insert(.before, at: 0)
+                    self.startsGroups =
+                        flag.status == .draft && flag.rollout < .all && restored?.rollout == .all
+                }
+            } catch {
+                // A flag that had only some users is not proposed for all.
+                if (error as? Status)?.phrase.id == Phrase.onForWhom.id { usual = .some }
+            }
         }
-        self.choice = self.choices.first { $0.rawValue == form["who"] } ?? self.choices[0]
+        self.choice = self.choices.first { $0.rawValue == form["who"] } ?? usual
         if self.choice == .everybody {
             self.request = forAll
             self.request.rollout = try self.share(in: "rollout_of_all")
