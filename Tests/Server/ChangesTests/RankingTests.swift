@@ -117,7 +117,10 @@ struct RankingTests {
         try self.run("rollout pay 0", "off pay --role GUEST")
         let warnings = try self.admin.run("flag \(self.promote) --include rules")["warnings"].array
             .map(\.string).joined()
-        #expect(warnings.contains("ends the exception") && warnings.contains("start at 0 %"))
+        #expect(
+            warnings.contains("ends the exception")
+                && warnings.contains("keeps its own percentages")
+        )
     }
 
     @Test func aCompanyThatWouldPassAnExceptionIsRefused() throws {

@@ -166,6 +166,17 @@ struct ReleaseMandateTests {
         #expect(served == [true, false])
     }
 
+    @Test(arguments: ["--role ADMIN --company bank", "5% --if tier=tin"])
+    func aTestOfTheFixDoesNotNarrowARetry(test: String) throws {
+        let team = try ReleaseTeam()
+        for command in [
+            "release start pay --steps 50%:manual,100%",
+            "flag emergency-rollback pay --reason errors", "flag on pay \(test) --after-rollback",
+            "flag off pay", "release retry pay", "release skip pay",
+        ] { try team.ana.run(command) }
+        #expect(try team.admin.run("evaluate pay --user u")["value"] == true)
+    }
+
     @Test func aRetryKeepsAnAudienceThatNoStepSets() throws {
         let team = try ReleaseTeam()
         for command in [

@@ -167,6 +167,24 @@ extension SwitchGroupTests {
         #expect(try self.served(after: commands, users) == [true, false])
     }
 
+    @Test(arguments: [["--plan B"], ["--if os=ios", "50% --plan B"]])
+    func aPromotionDuringARollbackDoesNotNarrowTheRollout(groups: [String]) throws {
+        let commands =
+            ["flag on pay 99.999%", "flag emergency-rollback pay --reason x"]
+            + groups.map { "flag on pay \($0) -e staging" }
+            + ["PROMOTE", "flag on pay --after-rollback"]
+        #expect(try self.served(after: commands, ["--plan A"]) == [true])
+    }
+
+    @Test(arguments: ["--plan A", "--company bank"])
+    func theEndOfAnExceptionInTheSourceMakesNoPilot(group: String) throws {
+        let commands = [
+            "flag on pay 0.001%", "flag on pay -e staging", "flag off pay \(group) -e staging",
+            "flag on pay \(group) -e staging", "flag on pay --company shop -e staging", "PROMOTE",
+        ]
+        #expect(try self.served(after: commands, [group, "--company shop"]) == [false, true])
+    }
+
     @Test func aPromotionKeepsAGroupThatWasNamedForARelease() throws {
         let commands = [
             "flag on pay 0% --plan A", "flag on pay -e staging", "PROMOTE", "flag on pay 99.999%",

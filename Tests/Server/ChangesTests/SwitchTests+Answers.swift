@@ -184,6 +184,18 @@ extension SwitchTests {
         )
     }
 
+    @Test func aShareOfZeroWithinEverybodyIsNotToldToEndAllOthers() throws {
+        try self.admin.run("flag on dark")
+        let warning = try self.admin.command("flag on dark 0% --region CO").error
+        #expect(warning.contains("turn it off for them") && !warning.contains("--only"))
+    }
+
+    @Test func aShareOfZeroNamesThePausedGroupThatItEnds() throws {
+        _ = try self.run("on dark 50% --plan PREMIUM", "on dark 20% --region MX", "on dark 0%")
+        let warning = try self.admin.command("flag on dark 0% --plan PREMIUM").error
+        #expect(warning.contains("no longer for users where region in MX"))
+    }
+
     @Test func anUndoAfterAnApprovalSaysHowToStopTheRelease() throws {
         try self.admin.run("release start dark --turn-on --steps 20%:manual,60%:manual,100%")
         try self.admin.run("release approve dark")

@@ -34,6 +34,16 @@ struct SwitchUndoTests {
         #expect(flag.values(of: "rollout_percentage", "target_plans") == [30, ["A"]])
     }
 
+    @Test func anExceptionDuringAnUndoneTestLeavesTheEarlierShare() throws {
+        try self.admin.run("flag on dark 30%")
+        try self.admin.run("flag emergency-rollback dark --reason x")
+        let test = try self.admin.run("flag on dark --user qa --after-rollback")["id"]
+        try self.admin.run("flag off dark --company bank")
+        try self.admin.run("undo \(test)")
+        try self.admin.run("flag on dark --after-rollback")
+        #expect(try self.admin.flag("dark")["rollout_percentage"] == 30)
+    }
+
     @Test func eachUndoGoesOneMoreChangeBack() throws {
         let ana = try self.admin.addMember("ana")
         for share in [10, 20, 30] { try ana.run("flag on dark \(share)%") }

@@ -3,6 +3,7 @@ internal import BanderaReleases
 package import BanderaWire
 internal import FlagStore
 internal import Flags
+internal import Ledger
 internal import Service
 
 extension RetryReleaseRequest: ChangeSetRequest {
@@ -22,17 +23,19 @@ extension RetryReleaseRequest: ChangeSetRequest {
         start.enabled = true
         start.status = .active
         start.rollout = first.rollout
-        // A test of the fix can have given the rollout other users, whom the release never had.
+        // Only an edit that narrows its groups stays; the switch has tested the fix.
         let (earlier, groups) = (FlagGroups(first).groups, FlagGroups(flag).groups)
-        let isWider =
-            !groups[0].condition.implies(earlier[0].condition)
+        let edit = try context.ledger?.lastChange(of: flag, in: place) { $1 }
+        let hasOtherUsers =
+            edit.map { $0.revision > release.id && $0.source == ChangeSet.switchSource } == true
+            || !groups[0].condition.implies(earlier[0].condition)
             || groups.contains { own in !earlier.contains { own.condition.implies($0.condition) } }
-        if release.plan.namesUsers || isWider {
+        if release.plan.namesUsers || hasOtherUsers {
             start.plans = first.audience.plans
             start.roles = first.audience.roles
             start.companies = first.audience.companies
             start.regions = first.audience.regions
-            if first.rolloutAudience != first.audience || isWider {
+            if first.rolloutAudience != first.audience || hasOtherUsers {
                 start.rules = first.rules(withOwn: FlagGroups(flag).ownRules)
             }
         }

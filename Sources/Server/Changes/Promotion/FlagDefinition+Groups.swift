@@ -79,8 +79,10 @@ extension Flag {
 
     /// Whether a promotion to `target` cannot simply replace the audience and the rules, and keep the rollout.
     ///
-    /// - Parameter isDecided: whether somebody has chosen the target's groups against its own.
-    func needsGroups(of target: Flag, isDecided: Bool) -> Bool {
+    /// - Parameters:
+    ///   - isDecided: whether somebody has chosen the target's groups against its own.
+    ///   - isPaused: whether the target's share is at 0 % only for a while.
+    func needsGroups(of target: Flag, isDecided: Bool, isPaused: Bool) -> Bool {
         let rules = self.targeting.rules + target.targeting.rules
         let isImported =
             rules.contains(where: \.hasOwnHashing)
@@ -95,7 +97,7 @@ extension Flag {
                     && !target.audience[keyPath: $0.list].isEmpty
             }
             || !self.audience.clauses.implies(target.audience.clauses)
-                && self.rollout < target.rollout
+                && (self.rollout < target.rollout || isPaused)
         // The overlaps of a rule end with it.
         let hasGroups =
             self.hasGroupRules

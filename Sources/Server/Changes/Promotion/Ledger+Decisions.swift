@@ -1,7 +1,7 @@
+internal import Advice
 internal import BanderaClientProtocol
 internal import BanderaReleases
 internal import BanderaWire
-internal import Declarative
 internal import FlagStore
 internal import Flags
 internal import Ledger
@@ -19,89 +19,106 @@ extension Ledger {
         in place: EnvironmentID,
         countingShares countsShares: Bool = false
     ) throws(Status) -> (row: ObjectRow, isAddition: Bool)? {
-        let names = ObjectFields.audienceNames
-        var found: ObjectRow?
-        var (earlier, later) = (flag.document.fields, flag.document.fields)
-        try self.visitRows(of: flag, in: place) { row in
-            later = earlier
-            earlier.merge(row.before.fields) { $1 }
-            let fields =
-                names
-                + (countsShares && row.source == ChangeSet.switchSource
-                    ? [Flag.Field.rollout.rawValue] : [])
-            if fields.contains(where: { row.before[$0] != row.after[$0] }) { found = row }
-            return found == nil
+        var found: (row: ObjectRow, isAddition: Bool)?
+        try self.visitVersions(of: flag, in: place) { row, earlier, later in
+            let isShare =
+                countsShares && row.source == ChangeSet.switchSource && row.changes([.rollout])
+            guard isShare || row.changes(Flag.audienceFields) else { return true }
+            let isKept = FlagShares(members: later).flatMap {
+                FlagShares(members: earlier)?.isKept(by: $0)
+            }
+            found = (row, isKept ?? true)
+            return false
         }
-        return found.map { row in
-            (
-                row,
-                FlagShares(members: later).flatMap { FlagShares(members: earlier)?.isKept(by: $0) }
-                    ?? true
-            )
-        }
+        return found
     }
 
     /// Whether a flag's rollout was above 0 %, or the switch has named its groups.
     func hasUsedGroups(of flag: Flag, in place: EnvironmentID) throws(Status) -> Bool {
-        var (members, isUsed) = (flag.document.fields, false)
-        try self.visitRows(of: flag, in: place) { row in
-            let later = members
-            members.merge(row.before.fields) { $1 }
-            isUsed = ![.null, 0].contains(row.before[Flag.Field.rollout.rawValue])
-            if !isUsed, row.source == ChangeSet.switchSource {
-                let groups = [members, later].map { try? FlagGroups(Flag(members: $0)).groups }
-                isUsed = groups[0] != groups[1]
-            }
-            return !isUsed
-        }
-        return isUsed
+        try self.lastChange(of: flag, in: place) { row, hasOtherGroups in
+            ![.null, 0].contains(row.before[Flag.Field.rollout.rawValue])
+                || hasOtherGroups && row.source == ChangeSet.switchSource
+        } != nil
     }
 
-    /// The states of a flag after some of its latest changes, without those that an undo has taken back.
-    func lastingStates(
+    /// The last change of a flag that passes a test, which also learns whether it changed the users of its groups.
+    func lastChange(
         of flag: Flag,
         in place: EnvironmentID,
+        where isFound: (ObjectRow, _ hasOtherGroups: Bool) -> Bool
+    ) throws(Status) -> ObjectRow? {
+        var found: ObjectRow?
+        try self.visitVersions(of: flag, in: place) { row, earlier, later in
+            let groups = (row.changes(Flag.conditionFields) ? [earlier, later] : []).map {
+                try? FlagGroups(Flag(members: $0)).groups.map(\.condition.key)
+            }
+            if isFound(row, groups.first != groups.last) { found = row }
+            return found == nil
+        }
+        return found
+    }
+
+    /// The last state among some of a flag's latest changes in which anybody had it; a time that an undo has ended counts last.
+    func lastServed(
+        _ flag: Flag,
+        in place: EnvironmentID,
         among rows: [HistoryRow]
-    ) throws(Status) -> [Flag] {
+    ) throws(Status) -> Flag? {
         var undos: Set<Revision> = []
         try self.visitRows(of: flag, in: place) { row in
             if row.source == UndoRequest.source { undos.insert(row.revision) }
             return row.revision > rows.last?.revision ?? row.revision
         }
-        var (states, rest): ([Flag], _) = ([], rows[...])
-        while let row = rest.popFirst() {
-            states.append(row.after)
-            guard undos.contains(row.revision),
-                let restored = rest.firstIndex(where: {
-                    $0.after.definition == row.after.definition
-                })
-            else { continue }
-            rest = rest[restored...]
+        var (undone, isUndone): (Flag?, Bool) = (nil, false)
+        for row in rows {
+            guard row.after.isServing, row.after.isForAnybody else {
+                isUndone = undos.contains(row.revision)
+                continue
+            }
+            guard isUndone else { return row.after }
+            undone = undone ?? row.after
         }
-        return states
+        return undone
+    }
+
+    /// The IDs and groups that the switch has named only to end their exception, within a group at 100 %.
+    func readmittedGroups(of flag: Flag, in place: EnvironmentID) throws(Status) -> [UserGroup] {
+        let whole = FlagGroups(flag).groups.filter { $0.share == .all }
+        var open = Set(
+            flag.recipientRows.flatMap(\.singles).map(\.group).filter {
+                $0.share == .all && $0.isInside(whole)
+            }
+        )
+        var found: [UserGroup] = []
+        guard !open.isEmpty else { return [] }
+        try self.visitVersions(of: flag, in: place) { row, earlier, later in
+            guard row.changes(FlagMerge.recipientFields) else { return true }
+            guard let before = FlagShares(members: earlier), let after = FlagShares(members: later)
+            else { return false }
+            let added = open.filter { before.share(of: $0.condition) < .all }
+            if row.source == ChangeSet.switchSource, before.hasExceptions(beyond: after) {
+                found += added
+            }
+            open.subtract(added)
+            return !open.isEmpty
+        }
+        return found.map { UserGroup($0.condition, at: .none) }
     }
 
     /// The IDs and groups that the switch or a release has ended or put under a wider share, and not named since.
     func endedGroups(of flag: Flag, in place: EnvironmentID) throws(Status) -> [UserGroup] {
-        var members = flag.document.fields
         var named: Set<Set<Clause.Key>> = []
         var ended: [UserGroup] = []
         // The version after the next row, if it is known.
         var last: FlagShares? = FlagShares(flag)
-        try self.visitRows(of: flag, in: place) { row in
-            let later = members
-            members.merge(row.before.fields) { $1 }
-            guard
-                FlagMerge.recipientFields.inOrder.contains(where: {
-                    row.before[$0.rawValue] != row.after[$0.rawValue]
-                })
-            else { return true }
+        try self.visitVersions(of: flag, in: place) { row, earlier, later in
+            guard row.changes(FlagMerge.recipientFields) else { return true }
             guard row.isChosen else {
                 last = nil
                 return true
             }
             guard let after = last ?? FlagShares(members: later),
-                let before = FlagShares(members: members)
+                let before = FlagShares(members: earlier)
             else {
                 return false
             }
@@ -128,6 +145,20 @@ extension Ledger {
             ) { visit($1) }
         }
     }
+
+    /// The same, with the members of its document before and after each.
+    private func visitVersions(
+        of flag: Flag,
+        in place: EnvironmentID,
+        _ visit: (ObjectRow, _ earlier: [String: Value], _ later: [String: Value]) -> Bool
+    ) throws(Status) {
+        var members = flag.document.fields
+        try self.visitRows(of: flag, in: place) { row in
+            let later = members
+            members.merge(row.before.fields) { $1 }
+            return visit(row, members, later)
+        }
+    }
 }
 
 extension FlagShares {
@@ -138,6 +169,10 @@ extension FlagShares {
 }
 
 extension ObjectRow {
+    fileprivate func changes(_ fields: FieldSet<Flag.Field>) -> Bool {
+        fields.inOrder.contains { self.before[$0.rawValue] != self.after[$0.rawValue] }
+    }
+
     /// Whether it comes from the switch, or from the start, a step or the end of a release.
     var isChosen: Bool {
         let release = Flag.Field.release.rawValue

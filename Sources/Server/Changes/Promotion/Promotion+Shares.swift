@@ -17,27 +17,26 @@ extension Promotion {
             && self.included.isDisjoint(with: Flag.audienceFields)
     }
 
-    /// The target's groups if all are at 0 % for a while, as after a rollback; none if they have only been promoted.
-    func pausedGroups(of present: Flag) throws(Status) -> [UserGroup] {
-        let groups = FlagGroups(present).groups
-        guard self.keepsShares, groups.allSatisfy({ $0.share == .none }),
-            case let limited = groups.filter({ !$0.condition.isEmpty }), !limited.isEmpty,
+    /// Whether all groups of the target are at 0 % for a while, as after a rollback, and not because they have yet to start.
+    func isPaused(_ present: Flag) throws(Status) -> Bool {
+        guard self.keepsShares, FlagGroups(present).groups.allSatisfy({ $0.share == .none }),
             let recorded = self.recorded.store.flag(self.target, present.key)?.flag
-        else { return [] }
-        if recorded.rollout > .none { return limited }
-        return try self.context.ledger?.hasUsedGroups(of: recorded, in: self.target) == true
-            ? limited : []
+        else { return false }
+        if recorded.rollout > .none { return true }
+        return try self.context.ledger?.hasUsedGroups(of: recorded, in: self.target) ?? false
     }
 
-    /// The source's flag without the targets and rules for groups that the target has limited, or that its switch has ended.
-    func yielding(_ promoted: Flag, to present: Flag, paused: [UserGroup]) throws(Status) -> Flag {
+    /// The source's flag without the targets and rules for groups that the target has limited, that its switch has ended, or that are no pilots.
+    func yielding(_ promoted: Flag, to present: Flag, isPaused: Bool) throws(Status) -> Flag {
         guard self.keepsShares, promoted.targeting != present.targeting else { return promoted }
         let shares = FlagShares(present)
-        var held = shares.limited + paused
+        var held =
+            isPaused ? FlagGroups(present).groups.filter { !$0.condition.isEmpty } : shares.limited
         if FlagShares(promoted).exceeds(shares),
             let recorded = self.recorded.store.flag(self.target, present.key)?.flag
         {
-            let ended = try self.context.ledger?.endedGroups(of: recorded, in: self.target) ?? []
+            var ended = try self.context.ledger?.endedGroups(of: recorded, in: self.target) ?? []
+            ended += try self.context.ledger?.readmittedGroups(of: promoted, in: self.source) ?? []
             held += ended.filter { shares.leavesOpen($0.condition) }
             if recorded != present { held += shares.ended(since: FlagShares(recorded)) }
         }
@@ -46,9 +45,7 @@ extension Promotion {
 
     /// Gives a definition the target's groups, or else its other percentages.
     ///
-    /// - Parameters:
-    ///   - original: `promoted` after it has yielded.
-    ///   - isPaused: whether it has `pausedGroups`.
+    /// - Parameter original: `promoted` after it has yielded.
     mutating func keepShares(
         of present: Flag,
         in wanted: inout FlagDefinition,
@@ -57,17 +54,20 @@ extension Promotion {
         isPaused: Bool
     ) throws(Status) {
         let hasYielded = original.targeting != promoted.targeting
-        let isDecided = hasYielded || isPaused ? true : try self.hasOwnAudience(present, promoted)
+        let hasShare = isPaused || present.rollout > .none
+        let isDecided =
+            hasYielded || !hasShare ? hasYielded : try self.hasOwnAudience(present, promoted)
         let (own, given) = (FlagGroups(present).groups, FlagGroups(original).groups)
         var hasOtherGroups = false
-        if !self.keepsShares || !promoted.needsGroups(of: present, isDecided: isDecided)
+        if !self.keepsShares
+            || !promoted.needsGroups(of: present, isDecided: isDecided, isPaused: isPaused)
             || !self.kept.union(self.included).contains(.rules)
                 && [promoted, present].contains(where: \.hasRearrangedShares)
         {
             let source = self.context.portableDefinition(of: original, in: self.source)
             self.keepPercentages(of: present, in: &wanted, from: source)
             if isDecided { wanted.audience = present.audience }
-            if self.keepsShares, !isPaused, present.rollout == .none,
+            if self.keepsShares, !hasShare,
                 wanted.audience != present.audience || !present.isServing
             {
                 self.warnOfEmptyGroups(of: original, in: wanted)
@@ -129,7 +129,7 @@ extension Promotion {
     ///
     /// A group that the switch has added in the source limits no other environment, whenever that was.
     private func hasOwnAudience(_ present: Flag, _ original: Flag) throws(Status) -> Bool {
-        guard self.keepsShares, present.audience != original.audience, present.rollout > .none,
+        guard self.keepsShares, present.audience != original.audience,
             let ledger = self.context.ledger
         else { return false }
         let given = try ledger.lastAudienceChange(of: original, in: self.source)

@@ -93,10 +93,10 @@ struct Promotion {
         of promoted: Flag,
         over present: Flag?
     ) throws(Status) -> FlagDefinition {
-        var (original, paused): (Flag, [UserGroup]) = (promoted, [])
+        var (original, isPaused) = (promoted, false)
         if let present {
-            paused = try self.pausedGroups(of: present)
-            original = try self.yielding(promoted, to: present, paused: paused)
+            isPaused = try self.isPaused(present)
+            original = try self.yielding(promoted, to: present, isPaused: isPaused)
         }
         var wanted = self.context.portableDefinition(of: original, in: self.source)
         let own = present?.definition ?? .draft(original.key)
@@ -112,7 +112,7 @@ struct Promotion {
             in: &wanted,
             from: original,
             insteadOf: promoted,
-            isPaused: !paused.isEmpty
+            isPaused: isPaused
         )
         wanted.salt = own.salt
         wanted.bucketBy = own.bucketBy

@@ -234,7 +234,7 @@ extension Rule {
 
 extension UserGroup {
     /// Whether one of some groups includes all its users, and more.
-    fileprivate func isInside(_ groups: [UserGroup]) -> Bool {
+    func isInside(_ groups: [UserGroup]) -> Bool {
         groups.contains { $0.covers(self) && !self.covers($0) }
     }
 }

@@ -349,9 +349,7 @@ extension SwitchFlagRequest: ChangeSetRequest {
         guard flag.rollout == .none, !flag.isServing || !flag.isForAnybody else { return flag }
         var start = flag
         let page = try history()
-        let rows = page?.rows ?? []
-        let lasting = try context.ledger?.lastingStates(of: flag, in: place, among: rows) ?? []
-        let past = (lasting + rows.map(\.after)).first { $0.isServing && $0.isForAnybody }
+        let past = try context.ledger?.lastServed(flag, in: place, among: page?.rows ?? [])
         if let restored = past.flatMap(flag.restoringShares) {
             start = restored
         } else if !flag.isForAnybody || flag.status == .rolledBack && past?.rollout ?? .none > .none

@@ -9,8 +9,8 @@ internal import TimeZones
 /// Words the switch of one flag, with the names that its caller may read.
 struct SwitchWording {
     let directory: NameDirectory
-    private let flag: Flag
-    private let place: EnvironmentID
+    let flag: Flag
+    let place: EnvironmentID
     private let source: FlagSource
     private let zone: TimeZoneRules
 
@@ -95,114 +95,6 @@ struct SwitchWording {
         return staying.isEmpty ? sentence : .staysOffFor(sentence, self.list(staying))
     }
 
-    /// Warnings about the waiting sets that end an exception which the flag had already: no merge sees that it was repeated.
-    func warnings(aboutRepeated switches: [FlagSwitch], in store: FlagStore) -> [Revision: Phrase] {
-        let repeated = switches.flatMap(\.conditions).filter(FlagShares(self.flag).excepts)
-        var warnings: [Revision: Phrase] = [:]
-        for (set, ended) in store.waitingSets(ending: repeated, of: self.flag, in: self.place) {
-            warnings[set.id] = .endsExceptionLater(
-                set.id,
-                self.list(ended.map(RecipientRow.init(excepting:))),
-                set.state == .proposed
-                    ? Phrase.rejectCommand(set.id, self.place) : .cancelCommand(set.id)
-            )
-        }
-        return warnings
-    }
-
-    /// The warnings about the overrides and named rules that an exception replaces, because its removal does not bring them back.
-    func warnings(aboutRowsLostIn wanted: Flag) -> [Phrase] {
-        let kept = Set(wanted.allOverrides.map { [$0.level.attribute, $0.subject, $0.variation] })
-        let lost = FlagRanking(self.flag).rows.filter { $0.part == .overrides && $0.share > .none }
-            .map { row in
-                row.keeping { !kept.contains([row.field ?? "", $0, row.variation ?? ""]) }
-            }.filter { !$0.ids.isEmpty }
-        let ids = Set(wanted.targeting.rules.map(\.id))
-        let rules = FlagGroups(self.flag).ownRules.filter {
-            $0.isNamed && !$0.isMovedList && !ids.contains($0.id)
-        }
-        return rules.map { .replacesRule(wanted.key, $0.id) }
-            + (lost.isEmpty
-                ? []
-                : [.replacesOverride(wanted.key, self.list(lost.recipientRows(of: self.flag)))])
-    }
-
-    /// The same for the users, companies and whole groups that were on by themselves.
-    func warnings(aboutPilotsOf switches: [FlagSwitch], in wanted: Flag) -> [Phrase] {
-        let (named, left) = (Set(switches.flatMap(\.conditions).map(\.key)), FlagShares(wanted))
-        let isLost = { (condition: [Clause]) in
-            named.contains(condition.key) && left.share(of: condition) == .none
-        }
-        let lost = FlagRanking(self.flag).rows.compactMap { row -> RankedRow? in
-            guard row.share > .none, row.part != .overrides, row.form != .copy else { return nil }
-            if let rule = row.own?.rule { return !rule.isNamed && isLost(rule.clauses) ? row : nil }
-            let rest = row.keeping { isLost([Clause](listing: $0, of: row.field ?? "")) }
-            return rest.list?.values.isEmpty == false ? rest : nil
-        }
-        return lost.isEmpty
-            ? [] : [.replacesPilot(wanted.key, self.list(lost.recipientRows(of: self.flag)))]
-    }
-
-    /// The warnings about named users whom a lock can hold, and about the variations of a whole group.
-    func warnings(
-        aboutLimitsOf switches: [FlagSwitch],
-        _ results: [FlagSwitch.Result],
-        in wanted: Flag
-    ) -> [Phrase] {
-        var warnings: [Phrase] = []
-        let locks = zip(switches, results).filter { $0.0.listedLevel == .user }.flatMap(\.1.staying)
-            .filter { $0.origin == .lock }
-        if !locks.isEmpty { warnings.append(.lockHoldsUsers(wanted.key, self.list(locks))) }
-        guard wanted.isDivided, let last = switches.last, last.isOn,
-            !last.isRollout, last.group.share == .all, !last.group.condition.isEmpty
-        else { return warnings }
-        let row = wanted.recipientRows.first {
-            last.group.condition.implies($0.group.condition)
-        }
-        if let variation = row?.variation {
-            warnings.append(.pilotIsNotDivided(wanted.key, variation))
-        } else if wanted == self.flag, let row, row.origin == .rollout,
-            !row.group.condition.isSame(as: last.group.condition)
-        {
-            warnings.append(.groupIsDivided(wanted.key))
-        }
-        return warnings
-    }
-
-    /// The warnings about the named rules that are off, and that `on` deletes or puts a company before.
-    func warnings(
-        aboutNamedStopsOf switches: [FlagSwitch],
-        _ results: [FlagSwitch.Result],
-        in wanted: Flag
-    ) -> [Phrase] {
-        let companies = zip(switches, results).first {
-            $0.listedLevel == .company && $1.outcome?.hasGains != false
-        }
-        let kept = Set(wanted.targeting.rules.map(\.id))
-        return FlagRanking(self.flag).rows.compactMap { row in
-            guard row.isNamedStop, let rule = row.own?.rule, !rule.clauses.isEmpty else {
-                return nil
-            }
-            guard kept.contains(rule.id) else { return .replacesRule(wanted.key, rule.id) }
-            guard let (named, result) = companies, !rule.clauses.excludes(named.group.condition),
-                !result.staying.contains(where: { $0.group.condition == rule.clauses })
-            else { return nil }
-            return .companyPassesRule(
-                wanted.key,
-                rule.id,
-                self.list([row].recipientRows(of: self.flag))
-            )
-        }
-    }
-
-    /// The warning about the shares that a flag had while it was off, and that naming users ends.
-    func warnings(aboutGroupsLostIn wanted: Flag) -> [Phrase] {
-        let lost = self.flag.recipientRows.groups(lackingIn: wanted).filter {
-            [.group, .rollout].contains($0.origin)
-        }
-        return lost.isEmpty ? [] : [.endsEarlierGroups(wanted.key, self.list(lost))]
-    }
-
     /// The sentence about all users of the result, if it tells the change: the flag gets other users.
     func summary(ifUsersChangeIn wanted: Flag, isLater: Bool) -> Phrase? {
         guard !wanted.isArchived, self.recipients(self.flag).who != self.recipients(wanted).who
@@ -233,57 +125,6 @@ struct SwitchWording {
             self.list(removed.map(\.row)),
             self.place.environment
         )
-    }
-
-    /// The warnings about a flag that was on, if `on` does less than its author may think.
-    func warnings(
-        about switches: [FlagSwitch],
-        _ results: [FlagSwitch.Result],
-        leaving wanted: Flag
-    ) -> [Phrase] {
-        let (key, isForAll) = (
-            wanted.key, self.flag.recipientRows.last?.group == UserGroup([], at: .all)
-        )
-        guard let asked = switches.last?.group else {
-            guard !isForAll, wanted == self.flag else { return [] }
-            let forAll = FlagSwitch(isOn: true, group: UserGroup([], at: .all))
-            guard !wanted.isControlled, (try? forAll.applied(to: wanted)) != nil else {
-                return [.isOnAlready(key)]
-            }
-            return [
-                .toGiveItToAll(Phrase.isOnAlready(key), Phrase.runForEverybody(key, self.place))
-            ]
-        }
-        if isForAll, !asked.condition.isEmpty,
-            results.allSatisfy({ $0.outcome?.hasGains == false && $0.staying.isEmpty })
-        {
-            return [.othersKeepFlag(key, Phrase.addOnly)]
-        }
-        let isRollout = switches.last?.isRollout == true
-        let users = switches.last?.users ?? asked
-        let wider = wanted.recipientRows.first {
-            $0.group.share > asked.share && $0.group.covers(users)
-        }
-        let own = self.list([RecipientRow(UserGroup(asked.condition, at: .all), .rollout)])
-        if isRollout, !asked.condition.isEmpty, asked.share < .all {
-            if wider != nil { return [.rolloutIsCovered(key, own, Phrase.useEverybody)] }
-            if self.flag.rollout == .all {
-                return [.shareIsOfPilot(asked.share, own, Phrase.useEverybody)]
-            }
-        }
-        if let row = results.flatMap(\.staying).first(where: {
-            users.condition.implies($0.group.condition)
-        }) {
-            return isRollout
-                ? [.shareIsOfException(asked.share, own, key, Phrase.useEverybody)]
-                : [.exceptionDecides(key, self.list([row]), Phrase.removeException)]
-        }
-        // The users of an unknown company can all be in the plan of an exception.
-        let mayBeStopped =
-            asked.condition.listedField == "company" && switches.last?.plans == nil
-            && results.flatMap(\.staying).contains { $0.group.condition.listedField == "plan" }
-        guard let wider, !mayBeStopped else { return [] }
-        return [.widerGroupDecides(asked.share, key, self.list([wider]))]
     }
 
     /// The users that a flag would have if it were on.
@@ -385,7 +226,7 @@ struct SwitchWording {
         isLater ? .comparedWithNow(result, old) : .comparedWithBefore(result, old)
     }
 
-    private func list(_ rows: [RecipientRow]) -> Phrase { rows.phrase(names: self.names) }
+    func list(_ rows: [RecipientRow]) -> Phrase { rows.phrase(names: self.names) }
 
     private func names(_ attribute: String, _ ids: [String]) -> [String] {
         self.source.sizes(of: ids, attribute)

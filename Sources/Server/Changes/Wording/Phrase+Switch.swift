@@ -236,6 +236,14 @@ extension Phrase {
         en: "more than {0} % of these users get flag {1}, because it is on for {2}",
         es: "más del {0} % de estos usuarios recibe el flag {1}, porque está encendido para {2}"
     )
+    static let toKeepItFromGroup = Phrase(
+        en: "{0}; to keep it from them, turn it off for them",
+        es: "{0}; para que no lo reciban, apágalo para ellos"
+    )
+    static let rolloutChangesGroup = Phrase(
+        en: "a percentage of flag {0} without a group is now for {1}, and no longer for {2}",
+        es: "un porcentaje del flag {0} sin grupo ahora es para {1}, y ya no para {2}"
+    )
     static let shareIsOfPilot = Phrase(
         en:
             "{0} % is the new share of {1}; to keep them and add a share of all users, {2}",
