@@ -8731,7 +8731,7 @@ static const cgrpc_file files[] = {
         "bandera.flags.v1.ChangeTally "
         "bandera.flags.v1.ChangeConflict ",
         "\012"
-        "!bandera/flags/v1/changesets.proto\022\020bandera.flags.v1\042\301\007\012"
+        "!bandera/flags/v1/changesets.proto\022\020bandera.flags.v1\042\203\010\012"
         "\011ChangeSet\022\020\012"
         "\002id\030\001 \001(\004B\000R\002id\022\042\012"
         "\014organization\030\002 \001(\011R\014organization\0226\012"
@@ -8764,7 +8764,9 @@ static const cgrpc_file files[] = {
         "\013source_name\030\030 \001(\011B\000R\012"
         "sourceName\022/\012"
         "\023first_created_at_ms\030\031 \001(\003B\000R\020firstCreatedAtMs\022\036\012"
-        "\011mergeable\030\032 \001(\010B\000R\011mergeable:\000B\013\012"
+        "\011mergeable\030\032 \001(\010B\000R\011mergeable\022@\012"
+        "\013list_counts\030\033 \003(\0132\035.bandera.flags.v1.ChangeTallyB\000R\012"
+        "listCounts:\000B\013\012"
         "\011scheduledB\012"
         "\012"
         "\010finished\042Y\012"
@@ -8793,7 +8795,7 @@ static const cgrpc_file files[] = {
         "\030CHANGE_SET_STATE_APPLIED\020\004\022\036\012"
         "\032CHANGE_SET_STATE_CANCELLED\020\005\022\033\012"
         "\027CHANGE_SET_STATE_FAILED\020\006\032\000Bh\012"
-        "\020bandera.flags.v1B\017ChangeSetsProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\220\034\012"
+        "\020bandera.flags.v1B\017ChangeSetsProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\202\035\012"
         "a\012"
         "\001\014\022\003\000\000\000\032W Change sets: changes of one organization that take effect together, at once or later.\012"
         "\012"
@@ -8902,6 +8904,9 @@ static const cgrpc_file files[] = {
         "\207\001\012"
         "\004\004\000\002\031\022\003\000\000\000\032z For a waiting set of the switch: whether its changes show all that was asked, so that other edits can be merged into it.\012"
         "\012"
+        "p\012"
+        "\004\004\000\002\032\022\003\000\000\000\032c Those of the `counts` that only store more of a long list, after the first change of its segment.\012"
+        "\012"
         "3\012"
         "\002\004\001\022\003\000\000\000\032( An approval of a scheduled change set.\012"
         "\012"
@@ -8952,7 +8957,7 @@ static const cgrpc_file files[] = {
         "*\012"
         "\004\004\003\002\006\022\003\000\000\000\032\035 The revision of the change.\012"
         "b\006proto3",
-        5358,
+        5538,
     },
     {
         "bandera/client/v1/changes.proto",

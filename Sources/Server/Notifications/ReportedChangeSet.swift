@@ -1,4 +1,5 @@
 internal import BanderaChecksum
+internal import FlagStore
 package import Flags
 
 /// An applied change set, as far as it changes flags and segments in the scope of a channel.
@@ -23,6 +24,8 @@ package struct ReportedChangeSet: Hashable, Sendable {
     /// The keys, each once.
     let flags: [String]
     let segments: [String]
+    /// The counts as people read them, in which a long list is one segment.
+    let objectCounts: [ChangeTally]
 
     init(_ set: ChangeSet, parts: [HistoryLink]) {
         func keys(of kind: String) -> [String] {
@@ -41,7 +44,16 @@ package struct ReportedChangeSet: Hashable, Sendable {
             .map { Part(row: $0.id, key: $0.subject, action: $0.action) }
         self.flags = keys(of: "flag")
         self.segments = keys(of: "segment")
+        var lists: Set<[String]> = []
+        self.objectCounts = parts.filter {
+            $0.kind != "segment"
+                || lists.insert([$0.environment, SegmentDefinition.shownKey(of: $0.subject)])
+                    .inserted
+        }.reduce(into: []) { $0.add($1.action, $1.kind) }
     }
+
+    /// The sum of its `objectCounts`.
+    var objectCount: Int { self.objectCounts.reduce(0) { $0 + Int($1.count) } }
 
     /// The member `change_set` of a webhook.
     var document: Value {

@@ -10,6 +10,7 @@ import VirtualCluster
 struct ListSizeTests {
     /// A list with some IDs that no command names.
     private struct Copy {
+        let admin: User
         let author: User
         let reviewer: User
         /// The IDs of the changes so far.
@@ -17,6 +18,7 @@ struct ListSizeTests {
 
         init(ballast: Int) throws {
             let admin = try Acme.start()
+            self.admin = admin
             (self.author, self.reviewer) = (try admin.addMember("ana"), try admin.addMember("eva"))
             let ids = (0..<ballast).map { "x\($0)" } + ["u0", "u1"]
             try admin.command("segment add beta -f -", input: ids.joined(separator: "\n"))
@@ -149,11 +151,44 @@ struct ListSizeTests {
     }
 
     @Test(.fullSize) func noPageOfThePanelCutsACrossing() throws {
-        let user = try Copy(ballast: Self.edge + 1).author
-        try user.run("segment add beta zoe")
-        for number in 0..<42 { try user.run("segment add beta y\(number)") }
-        let page = try user.visitor().page("audit?kind=segment").text
-        #expect(page.contains("y41") && page.firstMatch(of: /x\d+/) == nil, "\(page)")
+        let admin = try Acme.start()
+        let ids = (0..<FlagsLimits.segmentEntriesMax).map { "old\($0)" }.joined(separator: ",")
+        // Their rows are more than a page.
+        for list in [ids, ids + ",zoe"] {
+            let segments = ["a", "b", "c"].map { "{key: \($0), included: [\(list)]}" }
+            try admin.command("apply -f -", input: "segments: [\(segments.joined(separator: ","))]")
+        }
+        let page = try admin.visitor().page("audit").text
+        #expect(page.contains("zoe") && !page.contains("51 segments"))
+        #expect(page.firstMatch(of: /<del[^>]*>old/) == nil)
+    }
+
+    @Test(arguments: [0, Self.edge, Self.edge + 100])
+    func aWaitingEditCountsAsOneSegment(ballast: Int) throws {
+        let user = try Copy(ballast: ballast).author
+        try user.run("segment add beta a b c d --at 1h")
+        try user.run("segment add beta e f")
+        #expect(try user.output("schedule list -o table").contains("put 1 segment"))
+        #expect(try user.output("audit -o table").firstMatch(of: /segment \((?!1\))/) == nil)
+    }
+
+    @Test(.fullSize) func noPageNamesAPart() throws {
+        let user = try Copy(ballast: Self.edge + 100).admin
+        try user.send("PUT", Acme.staging, [:])
+        for command in [
+            "flag create pay", "flag on pay --segment beta",
+            "flag promote pay --from production --to staging", "segment add beta zoe",
+            "segment add beta a b c --at 1h",
+        ] { try user.run(command) }
+        let panel = try user.visitor()
+        for path in [
+            "search?q=beta", "suggestions?kind=segment&q=beta", "flags/pay",
+            "flags/pay/environments",
+            "segments", "segments/beta", "audit",
+        ] {
+            let page = try panel.page(path).text
+            #expect(page.contains("beta") && !page.contains(".part-"), "\(path)")
+        }
     }
 
     @Test(.fullSize) func aLongListHasOneNameOneHistoryAndOneTag() throws {

@@ -108,6 +108,17 @@ struct ReportedChangeTests {
         for one in [event, second] { #expect(one["data"]["flag"].string.hasPrefix("set_")) }
     }
 
+    @Test func aLongListIsOneSegment() throws {
+        let admin = try self.start()
+        let ids = (0..<17_000).map { "u\($0)" }.joined(separator: "\n")
+        try admin.command("segment add beta -f -", input: ids)
+        try admin.run("flag create search")
+        try admin.run("flag on search --segment beta")
+        try admin.run("segment add beta a b c d --reason more")
+        let event = try admin.cluster.event("flag_changed", to: self.hook, ["reason": "more"])
+        #expect(event["summary"] == "Flag changed: search in acme/production")
+    }
+
     @Test func anOutdatedScheduleIsReported() throws {
         let admin = try self.start()
         let cluster = admin.cluster

@@ -263,6 +263,9 @@ extension FlagStore {
         guard stored.set.state == .staging, stored.set.author == stamp.actor,
             stored.set.count == portion.offset, !portion.parts.isEmpty
         else { throw Refusal(code: .stale, message: .stagingLost) }
+        if self.rules.mergesWaitingChanges {
+            stored.set.countLists(in: portion.parts, after: stored.portions.last?.last)
+        }
         stored.append(portion.parts)
         stored.set.summarize(portion.parts)
         stored.set.bytes += UInt64(portion.bytes)

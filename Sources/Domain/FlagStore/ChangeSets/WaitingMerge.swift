@@ -297,7 +297,8 @@ struct WaitingMerge: Sendable {
                 || result.set.bytes <= ChangeSetLimits.bytesMax
                     && all + growth <= ChangeSetLimits.unfinishedBytesMax
         else { return false }
-        result.set.counts = []
+        (result.set.counts, result.set.listCounts) = ([], [])
+        result.set.countLists(in: result.portions.joined())
         for portion in result.portions { result.set.summarize(portion) }
         (stored, self.unfinishedBytes) = (result, all + growth)
         return true

@@ -41,6 +41,9 @@ extension SegmentDefinition {
         return whole.partKeys.contains(key) ? whole.key : nil
     }
 
+    /// The key that people know for a stored segment of which nothing else is known.
+    package static func shownKey(of key: String) -> String { Self.wholeKey(ofPart: key) ?? key }
+
     /// Whether it is a part, or has the rule that names them.
     package var mentionsParts: Bool {
         self.wholeKey != self.key || self.segmentKeys.contains(self.partKeys[0])
@@ -202,6 +205,23 @@ extension ChangePart {
     }
 }
 
+extension ChangeSet {
+    /// Adds to its `listCounts` the changes that go on storing the segment of the change before them.
+    mutating func countLists(in parts: some Sequence<ChangePart>, after earlier: ChangePart? = nil)
+    {
+        var last = earlier
+        for part in parts {
+            defer { last = part }
+            guard part.object.kind == .segment, let last, last.object.kind == .segment,
+                last.place == part.place, last.object != part.object
+            else { continue }
+            let keys = [last, part].map { SegmentDefinition.shownKey(of: $0.object.subject) }
+            let (action, kind, _) = part.command.summary
+            if keys[0] == keys[1] { self.listCounts.add(action, kind) }
+        }
+    }
+}
+
 extension [Segment] {
     /// Finds the segments by their keys.
     package var lookup: (String) -> Segment? {
@@ -209,11 +229,16 @@ extension [Segment] {
         return { all[$0] }
     }
 
-    /// The segments of an environment as people see them: each with its parts.
-    package var joined: [Segment] {
+    /// The segments of an environment that are no part of another.
+    package var withoutParts: [Segment] {
         let lookup = self.lookup
         let parts = Set(self.flatMap { $0.definition.parts(lookup).map(\.key) })
-        return self.filter { !parts.contains($0.key) }.map { $0.joined(lookup) }
+        return self.filter { !parts.contains($0.key) }
+    }
+
+    /// Those as people see them: each with its parts.
+    package var joined: [Segment] {
+        self.withoutParts.map { [lookup = self.lookup] in $0.joined(lookup) }
     }
 }
 

@@ -12,7 +12,7 @@ package struct SegmentRow: Equatable, Sendable {
 
     package init(before: Value, after: Value) { (self.before, self.after) = (before, after) }
 
-    /// One row for the changes of a segment and its parts, by key; its list has only the entries of those rows.
+    /// One row for the changes of a segment and its parts, by key; its list can lack the entries that stayed.
     package init(joining rows: [String: SegmentRow], of key: String) throws {
         var root: [Segment?]?
         var parts: [[Segment?]] = []
@@ -26,14 +26,21 @@ package struct SegmentRow: Equatable, Sendable {
         var unchanged = parts.first.flatMap { $0[0] ?? $0[1] }
         let attribute = unchanged?.definition.attribute ?? ""
         unchanged?.definition = SegmentDefinition(key: key, attribute: attribute)
-        let sides = (root ?? [unchanged, unchanged]).enumerated().map { side, own -> Value in
-            guard var segment = own else { return .null }
-            segment.definition = segment.definition.joined(
-                with: parts.compactMap { $0[side]?.definition }
-            )
-            return segment.document
+        var sides = root ?? [unchanged, unchanged]
+        for side in sides.indices {
+            guard let own = sides[side]?.definition else { continue }
+            sides[side]?.definition = own.joined(with: parts.compactMap { $0[side]?.definition })
         }
-        self.init(before: sides[0], after: sides[1])
+        // The entries that have only moved to or from the parts are in another order there.
+        if !parts.isEmpty, let old = sides[0]?.definition.included,
+            let new = sides[1]?.definition.included
+        {
+            let kept = Set(old.map(Value.string)).intersection(new.map(Value.string))
+            for side in sides.indices {
+                sides[side]?.definition.included.removeAll { kept.contains(.string($0)) }
+            }
+        }
+        self.init(before: sides[0]?.document ?? .null, after: sides[1]?.document ?? .null)
     }
 
     /// Whether its lists lack the entries that stayed.

@@ -26,6 +26,19 @@ extension ChangeSet {
     /// The number of its parts.
     package var count: Int { self.counts.reduce(0) { $0 + Int($1.count) } }
 
+    /// Its counts as people read them, in which a long list is one segment.
+    package var objectCounts: [ChangeTally] {
+        self.counts.compactMap { all in
+            var tally = all
+            let stored = self.listCounts.first { $0.action == all.action && $0.kind == all.kind }
+            tally.count -= min(stored?.count ?? 0, all.count)
+            return tally.count > 0 ? tally : nil
+        }
+    }
+
+    /// The sum of those.
+    package var objectCount: Int { self.objectCounts.reduce(0) { $0 + Int($1.count) } }
+
     /// The environment that lists its proposal and its alert.
     package var homeEnvironment: EnvironmentID {
         EnvironmentID(organization: self.organization, environment: self.home)

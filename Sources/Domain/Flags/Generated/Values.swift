@@ -2021,6 +2021,9 @@ package struct ChangeSet: Hashable, Sendable {
     /// For a waiting set of the switch: whether its changes show all that was asked, so that
     /// other edits can be merged into it.
     package var isMergeable: Bool
+    /// Those of the `counts` that only store more of a long list, after the first change of its
+    /// segment.
+    package var listCounts: [ChangeTally]
 
     package init(
         id: Revision,
@@ -2048,7 +2051,8 @@ package struct ChangeSet: Hashable, Sendable {
         approvals: [ChangeApproval] = [],
         sourceName: String = "",
         firstCreatedAt: Timestamp? = nil,
-        isMergeable: Bool = false
+        isMergeable: Bool = false,
+        listCounts: [ChangeTally] = []
     ) {
         self.id = id
         self.organization = organization
@@ -2076,6 +2080,7 @@ package struct ChangeSet: Hashable, Sendable {
         self.sourceName = sourceName
         self.firstCreatedAt = firstCreatedAt
         self.isMergeable = isMergeable
+        self.listCounts = listCounts
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -2092,19 +2097,20 @@ package struct ChangeSet: Hashable, Sendable {
             && lhs.home.isSame(as: rhs.home) && lhs.isApproved == rhs.isApproved
             && lhs.approvals == rhs.approvals && lhs.sourceName.isSame(as: rhs.sourceName)
             && lhs.firstCreatedAt == rhs.firstCreatedAt && lhs.isMergeable == rhs.isMergeable
+            && lhs.listCounts == rhs.listCounts
     }
 }
 
 extension ChangeSet: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 26 + self.organization.packedBytesMax + self.source.packedBytesMax
+        fieldBytesMax * 27 + self.organization.packedBytesMax + self.source.packedBytesMax
             + self.reason.packedBytesMax + self.author.packedBytesMax
             + self.authorToken.packedBytesMax + self.environments.packedBytesMax
             + self.flags.packedBytesMax + self.counts.packedBytesMax + self.conflict.packedBytesMax
             + self.problem.packedBytesMax + self.finishedBy.packedBytesMax
             + self.home.packedBytesMax + self.approvals.packedBytesMax
-            + self.sourceName.packedBytesMax
+            + self.sourceName.packedBytesMax + self.listCounts.packedBytesMax
     }
 }
 
@@ -2113,14 +2119,14 @@ extension ChangeSet: Documented {
         "id", "organization", "state", "source", "reason", "author", "author_token", "created_at",
         "at", "environments", "flags", "counts", "bytes", "conflict", "problem", "first_revision",
         "finished_at", "finished_by", "revision", "undoes", "home", "approved", "approvals",
-        "source_name", "first_created_at", "mergeable",
+        "source_name", "first_created_at", "mergeable", "list_counts",
     ]
 
     /// An object of `id`, `organization`, `state`, `source`, `reason`, `author`,
     /// `author_token`, `created_at`, `at`, `environments`, `flags`, `counts`, `bytes`,
     /// `conflict`, `problem`, `first_revision`, `finished_at`, `finished_by`, `revision`,
     /// `undoes`, `home`, `approved`, `approvals`, `source_name`, `first_created_at`,
-    /// `mergeable`.
+    /// `mergeable`, `list_counts`.
     package var document: Value {
         .document([
             "id": .whole(self.id.rawValue), "organization": .string(self.organization),
@@ -2136,7 +2142,7 @@ extension ChangeSet: Documented {
             "home": .text(self.home), "approved": .ifTrue(self.isApproved),
             "approvals": .documents(self.approvals), "source_name": .text(self.sourceName),
             "first_created_at": .moment(self.firstCreatedAt),
-            "mergeable": .ifTrue(self.isMergeable),
+            "mergeable": .ifTrue(self.isMergeable), "list_counts": .documents(self.listCounts),
         ])
     }
 
@@ -2173,7 +2179,8 @@ extension ChangeSet: Documented {
             approvals: try reader.items("approvals"),
             sourceName: try reader.text("source_name", default: ""),
             firstCreatedAt: try reader.momentIfAny("first_created_at"),
-            isMergeable: try reader.bool("mergeable", default: false)
+            isMergeable: try reader.bool("mergeable", default: false),
+            listCounts: try reader.items("list_counts")
         )
     }
 }

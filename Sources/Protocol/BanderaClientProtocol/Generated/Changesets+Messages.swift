@@ -47,6 +47,8 @@ extension ChangeSet: WireStruct {
         message.source_name = arena.bytes(self.sourceName)
         message.first_created_at_ms = self.firstCreatedAt?.milliseconds ?? 0
         message.mergeable = self.isMergeable ? 1 : 0
+        message.n_list_counts = self.listCounts.count
+        message.list_counts = arena.messages(self.listCounts)
     }
 
     package init(_ message: UnsafePointer<Bandera__Flags__V1__ChangeSet>) throws(WireError) {
@@ -90,7 +92,13 @@ extension ChangeSet: WireStruct {
             sourceName: try raw.source_name.identifier("source name"),
             firstCreatedAt: raw.first_created_at_ms == 0
                 ? nil : Timestamp(milliseconds: raw.first_created_at_ms),
-            isMergeable: raw.mergeable != 0
+            isMergeable: raw.mergeable != 0,
+            listCounts: try readMessages(
+                raw.n_list_counts,
+                raw.list_counts,
+                max: ListMax.changeTally,
+                "list counts"
+            )
         )
     }
 }

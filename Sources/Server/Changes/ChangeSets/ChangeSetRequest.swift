@@ -118,7 +118,7 @@ extension ChangeSetMessage {
         guard let set = owners.compactMap({ store.changeSet(id, of: $0) }).first?.set else {
             return nil
         }
-        var answer = ChangeResponse(revision: .zero, state: "", counts: set.counts)
+        var answer = ChangeResponse(revision: .zero, state: "", counts: set.objectCounts)
         answer.complete(with: set)
         return answer
     }

@@ -124,7 +124,7 @@ package struct NameDirectory: Sendable {
                 body(NamedValue(plan.id, name: plan.name))
             }
         case .segment:
-            for segment in self.view?.segments() ?? [] {
+            for segment in self.view?.segments().withoutParts ?? [] {
                 body(NamedValue(segment.definition.key, alias: segment.definition.name))
             }
         case .flag: self.visitFlags { body(NamedValue($0.key.rawValue, alias: $0.name)) }

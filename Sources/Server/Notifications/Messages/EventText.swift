@@ -15,7 +15,7 @@ struct EventText {
     }
 
     private var summary: String {
-        if let set = self.event.changeSet, set.count > 1 { return self.title(of: set) }
+        if let set = self.event.changeSet, set.objectCount > 1 { return self.title(of: set) }
         let flag =
             self.event.flag.map { "\($0.key) \(self.say("in", "en")) \($0.environment)" } ?? ""
         return switch self.event.subject {
@@ -63,7 +63,10 @@ struct EventText {
             facts +=
                 self.event.changeSet.map(self.facts) ?? [
                     (self.say("Action", "Acción"), self.name(of: action)),
-                    (self.say("Segment", "Segmento"), self.event.segment),
+                    (
+                        self.say("Segment", "Segmento"),
+                        SegmentDefinition.shownKey(of: self.event.segment)
+                    ),
                 ]
             for note in self.event.impact?.notes ?? [] where note.kind != .unchanged {
                 facts.append((self.say("Effect", "Efecto"), note.text.text(in: self.language)))
@@ -107,9 +110,9 @@ struct EventText {
         let isIdle = self.event.impact?.affectsUsers == false
         return self.say(
             "Change set \(set.id) applied\(isIdle ? ", no effect on users" : ""): "
-                + "\(set.count) changes in \(places)",
+                + "\(set.objectCount) changes in \(places)",
             "Conjunto de cambios \(set.id) aplicado\(isIdle ? ", sin efecto en los usuarios" : ""): "
-                + "\(set.count) cambios en \(places)"
+                + "\(set.objectCount) cambios en \(places)"
         )
     }
 
@@ -119,16 +122,17 @@ struct EventText {
             return keys.prefix(ChangeSetLimits.flagsNamedMax).joined(separator: ", ")
                 + (rest > 0 ? self.say(" and \(rest) more", " y \(rest) más") : "")
         }
-        let counts = set.counts.map { tally in
+        let counts = set.objectCounts.map { tally in
             let kind = tally.kind == "flag" ? "flag" : self.say("segment", "segmento")
             return
                 "\(self.name(of: tally.action)) (\(tally.count) \(kind)\(tally.count == 1 ? "" : "s"))"
         }
+        let segments = Set(set.segments.map(SegmentDefinition.shownKey)).sorted()
         return [
             // The title of a single change names its flag instead.
-            (self.say("Change set", "Conjunto de cambios"), set.count > 1 ? "" : "\(set.id)"),
+            (self.say("Change set", "Conjunto de cambios"), set.objectCount > 1 ? "" : "\(set.id)"),
             (self.say("Changes", "Cambios"), counts.joined(separator: ", ")),
-            ("Flags", list(set.flags)), (self.say("Segments", "Segmentos"), list(set.segments)),
+            ("Flags", list(set.flags)), (self.say("Segments", "Segmentos"), list(segments)),
         ]
     }
 

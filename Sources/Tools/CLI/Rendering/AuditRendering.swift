@@ -8,7 +8,7 @@ enum AuditRendering {
     static func changes(_ row: AuditRow) -> String {
         if let set = row.recordedSet {
             let time = set.state == .scheduled ? set.at.map { " for \($0.rfc3339)" } ?? "" : ""
-            let counts = set.counts.map { "\($0.action) \($0.kind) (\($0.count))" }
+            let counts = set.objectCounts.map { "\($0.action) \($0.kind) (\($0.count))" }
             return "\(set.state.rawValue)\(time): \(counts.joined(separator: ", "))"
         }
         let after = self.value(row.after)

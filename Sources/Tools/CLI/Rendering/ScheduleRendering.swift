@@ -93,7 +93,7 @@ struct ScheduleRendering {
     static func summary(_ set: ChangeSet) -> String {
         let flags = set.flags.prefix(3).joined(separator: ", ")
         let more = set.flags.count > 3 ? ", …" : ""
-        return self.text(set.counts) + (flags.isEmpty ? "" : ": \(flags)\(more)")
+        return self.text(set.objectCounts) + (flags.isEmpty ? "" : ": \(flags)\(more)")
     }
 
     /// One change set and its plan.

@@ -67,7 +67,7 @@ struct AuditSentence: PanelView {
             // Turning a flag on accompanies its release, and environments a new organization.
             let isRelease = part.kind == "flag" && action == .releaseStart && set.flags.count == 1
             let isFounding = part.kind == "organization" && action == .create
-            let isOnly = set.count == 1 && self.parts.count == 1
+            let isOnly = set.objectCount == 1 && self.parts.count == 1
             return part.isPartOfSet && (isOnly || isRelease && set.count <= 2 || isFounding)
         }
         return main.map { AuditSentence(context: self.context, row: $0) } ?? self

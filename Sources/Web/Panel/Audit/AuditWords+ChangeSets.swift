@@ -42,7 +42,7 @@ extension AuditWords {
     }
 
     private static func deed(of set: ChangeSet) -> Text {
-        switch Set(set.counts.map(\.action)) {
+        switch Set(set.objectCounts.map(\.action)) {
         case ["create"]: ("created", "creó")
         case ["archive"]: ("archived", "archivó")
         default: ("changed", "cambió")

@@ -21,7 +21,7 @@ struct ChangeSetView: PanelView {
         guard flags.count < ChangeSetLimits.flagsNamedMax else {
             return "\(flags.prefix(3).joined(separator: ", "))… (\(self.size))"
         }
-        let isNamed = !others.isEmpty && self.set.count <= ChangeSetLimits.flagsNamedMax
+        let isNamed = !others.isEmpty && self.set.objectCount <= ChangeSetLimits.flagsNamedMax
         let names = flags + (isNamed ? others : [])
         let all =
             (names.isEmpty ? [] : [self.flagWords.some(names)]) + (isNamed ? [] : self.tallies)
@@ -103,7 +103,9 @@ struct ChangeSetView: PanelView {
     }
 
     /// The number of its changes.
-    var size: String { self.count(self.set.count, ("change", "changes"), ("cambio", "cambios")) }
+    var size: String {
+        self.count(self.set.objectCount, ("change", "changes"), ("cambio", "cambios"))
+    }
 
     /// The numbers of its changes of other objects than flags, such as `3 companies`.
     private var tallies: [String] {
@@ -115,7 +117,9 @@ struct ChangeSetView: PanelView {
             ("organization", ("organization", "organizations"), ("organización", "organizaciones")),
         ]
         return nouns.compactMap { kind, english, spanish in
-            let number = self.set.counts.filter { $0.kind == kind }.reduce(0) { $0 + Int($1.count) }
+            let number = self.set.objectCounts.filter { $0.kind == kind }.reduce(0) {
+                $0 + Int($1.count)
+            }
             return number > 0 ? self.count(number, english, spanish) : nil
         }
     }

@@ -1,3 +1,4 @@
+internal import FlagStore
 internal import Flags
 internal import Markup
 internal import Views
@@ -16,15 +17,18 @@ struct DependencyRows: PanelView {
             var (open, seen) = ([key], Set([key]))
             while let next = open.popLast() {
                 guard let targeting = store.flag(place, next)?.targeting else { continue }
+                let reached = context.segmentKeys(reachedFrom: targeting.segmentKeys, in: place)
                 segments.formUnion(
-                    context.segmentKeys(reachedFrom: targeting.segmentKeys, in: place)
+                    reached.map { store.segment(place, $0)?.definition.wholeKey ?? $0 }
                 )
                 open += targeting.prerequisites.map(\.flag).filter { seen.insert($0).inserted }
             }
             flags.formUnion(seen.subtracting([key]))
         }
         for name in segments.sorted() {
-            let documents = places.map { store.segment($0, name)?.definition.document }
+            let documents = places.map { place in
+                store.segment(place, name)?.definition.joined { store.segment(place, $0) }.document
+            }
             self.add("segment-\(name)", context.say("Segment ", "Segmento ") + name, documents)
         }
         for name in flags.sorted() {

@@ -142,7 +142,7 @@ struct SearchPage: PanelPage {
 
     private var segments: [Entry] {
         guard !self.search.isEmpty else { return [] }
-        return self.first(of: self.store.segments(in: self.environment)) {
+        return self.first(of: self.store.segments(in: self.environment).withoutParts) {
             [$0.key, $0.definition.name]
         }
         .map { (.sets, $0.key, "", self.link(.segments, $0.key)) }

@@ -174,6 +174,11 @@ struct  Bandera__Flags__V1__ChangeSet
    * For a waiting set of the switch: whether its changes show all that was asked, so that other edits can be merged into it.
    */
   protobuf_c_boolean mergeable;
+  /*
+   * Those of the `counts` that only store more of a long list, after the first change of its segment.
+   */
+  size_t n_list_counts;
+  Bandera__Flags__V1__ChangeTally **list_counts;
   Bandera__Flags__V1__ChangeSet__ScheduledCase scheduled_case;
   union {
     /*
@@ -193,7 +198,7 @@ struct  Bandera__Flags__V1__ChangeSet
 };
 #define BANDERA__FLAGS__V1__CHANGE_SET__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__change_set__descriptor) \
-    , 0, {0,NULL}, BANDERA__FLAGS__V1__CHANGE_SET_STATE__CHANGE_SET_STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0,NULL, 0,NULL, 0,NULL, 0, NULL, {0,NULL}, 0, {0,NULL}, 0, 0, {0,NULL}, 0, 0,NULL, {0,NULL}, 0, 0, BANDERA__FLAGS__V1__CHANGE_SET__SCHEDULED__NOT_SET, {0}, BANDERA__FLAGS__V1__CHANGE_SET__FINISHED__NOT_SET, {0} }
+    , 0, {0,NULL}, BANDERA__FLAGS__V1__CHANGE_SET_STATE__CHANGE_SET_STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0,NULL, 0,NULL, 0,NULL, 0, NULL, {0,NULL}, 0, {0,NULL}, 0, 0, {0,NULL}, 0, 0,NULL, {0,NULL}, 0, 0, 0,NULL, BANDERA__FLAGS__V1__CHANGE_SET__SCHEDULED__NOT_SET, {0}, BANDERA__FLAGS__V1__CHANGE_SET__FINISHED__NOT_SET, {0} }
 
 
 /*
