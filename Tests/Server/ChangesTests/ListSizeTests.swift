@@ -10,6 +10,7 @@ import VirtualCluster
 struct ListSizeTests {
     /// A list with some IDs that no command names.
     private struct Copy {
+        let ballast: Int
         let admin: User
         let author: User
         let reviewer: User
@@ -18,7 +19,7 @@ struct ListSizeTests {
 
         init(ballast: Int) throws {
             let admin = try Acme.start()
-            self.admin = admin
+            (self.ballast, self.admin) = (ballast, admin)
             (self.author, self.reviewer) = (try admin.addMember("ana"), try admin.addMember("eva"))
             let ids = (0..<ballast).map { "x\($0)" } + ["u0", "u1"]
             try admin.command("segment add beta -f -", input: ids.joined(separator: "\n"))
@@ -48,6 +49,7 @@ struct ListSizeTests {
             get throws {
                 let segment = try self.author.run("segment get beta")
                 let ids = segment["included"].array.map(\.string)
+                #expect(ids.count { $0.first == "x" } == self.ballast)
                 return [segment["description"].description]
                     + ids.filter { $0.first == "u" }.sorted()
             }

@@ -26,7 +26,7 @@ extension Promotion {
         return try self.context.ledger?.hasUsedGroups(of: recorded, in: self.target) ?? false
     }
 
-    /// The source's flag without the targets and rules for groups that the target has limited, that its switch has ended, or that are no pilots.
+    /// The source's flag without the targets and rules for groups that the target has limited or ended, or that the source has only readmitted.
     func yielding(_ promoted: Flag, to present: Flag, isPaused: Bool) throws(Status) -> Flag {
         guard self.keepsShares, promoted.targeting != present.targeting else { return promoted }
         let shares = FlagShares(present)
@@ -55,8 +55,8 @@ extension Promotion {
     ) throws(Status) {
         let hasYielded = original.targeting != promoted.targeting
         let hasShare = isPaused || present.rollout > .none
-        let isDecided =
-            hasYielded || !hasShare ? hasYielded : try self.hasOwnAudience(present, promoted)
+        var isDecided = hasYielded
+        if hasShare, !hasYielded { isDecided = try self.hasOwnAudience(present, promoted) }
         let (own, given) = (FlagGroups(present).groups, FlagGroups(original).groups)
         var hasOtherGroups = false
         if !self.keepsShares
