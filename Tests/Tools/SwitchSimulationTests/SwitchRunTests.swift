@@ -20,17 +20,19 @@ struct SwitchRunTests {
             21_630, 23_593, 23_719, 28_811, 46_434, 53_916, 66_098, 70_846, 76_914, 77_237, 80_057,
             80_061, 84_781, 90_585, 93_804, 93_970, 52_592, 11_104, 25_576, 64_912, 102_575,
         ]
-        let seeds =
-            Array(1...TestSize.count(3_000, small: 60)) + rareForms + rarePromotions + rareSchedules
+        let count = TestSize.count(3_000, small: 60)
+        let seeds = Array(1...count) + rareForms + rarePromotions + rareSchedules
         let runs = try seeds.map {
             try SwitchRun(seed: UInt64($0), in: world)
         }
         let faults = zip(seeds, runs).compactMap { seed, run in
             run.violation.map { "seed \(seed): \($0)\n\(run.script.joined(separator: "\n"))" }
         }
-        let (broken, refused) = (faults.count, runs.flatMap(\.refusals).count)
+        let broken = faults.count
         #expect(broken == 0, "\(faults.prefix(5).joined(separator: "\n\n"))")
-        let commands = runs.reduce(0) { $0 + $1.commands }
+        // The rare seeds were picked for their obstacles, so they are no sample.
+        let refused = runs.prefix(count).flatMap(\.refusals).count
+        let commands = runs.prefix(count).reduce(0) { $0 + $1.commands }
         #expect(refused * 20 < commands)
         let schedules = runs.compactMap(\.keptSchedules)
         #expect(schedules.count { !$0 } * 3 < schedules.count)
