@@ -123,12 +123,11 @@ extension CommandFailure {
         case _ where error.status?.cause == .flagArchived:
             self.init(.failed, sentence, next: "'bandera flag unarchive KEY' brings it back")
         case _ where error.status?.cause == .flagOff:
-            self.init(
-                .failed,
-                sentence,
-                next:
-                    "use 'bandera release start KEY --turn-on'; after a rollback, 'bandera release retry KEY'; before a resume, 'bandera flag on KEY'"
-            )
+            let next =
+                sentence.contains(" is \(FlagStatus.rolledBack.rawValue):")
+                ? "'bandera flag reopen KEY' allows a new release with --turn-on; if a release was rolled back, 'bandera release retry KEY' starts it again"
+                : "use 'bandera release start KEY --turn-on'; before a resume, 'bandera flag on KEY'"
+            self.init(.failed, sentence, next: next)
         case _ where error.status?.cause == .experimentFlagOff:
             self.init(.failed, sentence, next: "use 'bandera experiment start KEY --turn-on'")
         case _ where error.status?.cause == .mustReopen:

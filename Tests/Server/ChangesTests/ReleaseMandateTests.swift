@@ -177,6 +177,35 @@ struct ReleaseMandateTests {
         #expect(try team.admin.run("evaluate pay --user u")["value"] == true)
     }
 
+    @Test(arguments: [
+        (["--user qa"], [false, false]), (["0.001% --region MX --only"], [false, false]),
+        (["", "99.999% --plan PRO"], [true, true]), (["", "0% --region AR"], [false, false]),
+    ])
+    func aRetryTakesTheOtherGroupsAsTheyAreNow(tests: [String], expected: [Bool]) throws {
+        let team = try ReleaseTeam()
+        for command in [
+            "flag on pay 0.001% --region MX --only", "flag on pay 99.999% --region AR",
+            "release start pay --steps 0.002%:manual,100%",
+            "flag emergency-rollback pay --reason x",
+        ] { try team.ana.run(command) }
+        for test in tests { try team.ana.run("flag on pay \(test) --after-rollback") }
+        try team.ana.run("release retry pay")
+        let served = try ["--user-region AR", "--plan PRO"].map {
+            try team.admin.run("evaluate pay --user u \($0)")["value"] == true
+        }
+        #expect(served == expected)
+    }
+
+    @Test func aNewReleaseAfterARollbackNamesTheWayBack() throws {
+        let team = try ReleaseTeam()
+        try team.ana.run("flag emergency-rollback pay --reason x")
+        #expect(
+            try team.ana.outcome("release start pay --steps 50%:manual,100%").error.contains(
+                "flag reopen pay"
+            )
+        )
+    }
+
     @Test func aRetryKeepsAnAudienceThatNoStepSets() throws {
         let team = try ReleaseTeam()
         for command in [

@@ -23,20 +23,22 @@ extension RetryReleaseRequest: ChangeSetRequest {
         start.enabled = true
         start.status = .active
         start.rollout = first.rollout
-        // Only an edit that narrows its groups stays; the switch has tested the fix.
-        let (earlier, groups) = (FlagGroups(first).groups, FlagGroups(flag).groups)
         let edit = try context.ledger?.lastChange(of: flag, in: place) { $1 }
-        let hasOtherUsers =
+        let isTested =
             edit.map { $0.revision > release.id && $0.source == ChangeSet.switchSource } == true
-            || !groups[0].condition.implies(earlier[0].condition)
-            || groups.contains { own in !earlier.contains { own.condition.implies($0.condition) } }
+        // An edit can narrow the release's group, but a test of the fix cannot.
+        let (own, present) = (
+            FlagGroups(first).groups[0].condition, FlagGroups(flag).groups[0].condition
+        )
+        let hasOtherUsers = !present.isSame(as: own) && (isTested || !present.implies(own))
         if release.plan.namesUsers || hasOtherUsers {
-            start.plans = first.audience.plans
-            start.roles = first.audience.roles
-            start.companies = first.audience.companies
-            start.regions = first.audience.regions
-            if first.rolloutAudience != first.audience || hasOtherUsers {
-                start.rules = first.rules(withOwn: FlagGroups(flag).ownRules)
+            let restored = flag.restoringRollout(of: first, isTested: isTested)
+            start.plans = restored.audience.plans
+            start.roles = restored.audience.roles
+            start.companies = restored.audience.companies
+            start.regions = restored.audience.regions
+            if restored.hasGroupRules || flag.hasGroupRules {
+                start.rules = restored.targeting.rules
             }
         }
         let patches = flag.reopening + [start]
@@ -48,5 +50,35 @@ extension RetryReleaseRequest: ChangeSetRequest {
             commands.map { WriteRequest(command: $0, basedOn: flag.revision) },
             source: "retry"
         )
+    }
+}
+
+extension Flag {
+    /// The state in which a release began, with the rules and the other groups that it has now.
+    ///
+    /// - Parameter isTested: whether the switch has changed its groups since; they stay only beside that of the release.
+    fileprivate func restoringRollout(of first: Flag, isTested: Bool) -> Flag {
+        var (restored, present) = (FlagGroups(first), FlagGroups(self))
+        let (own, groups) = (restored.groups[0].condition, present.groups)
+        let shares = Dictionary(
+            restored.groups.dropFirst().map { ($0.condition.key, $0.share) },
+            uniquingKeysWith: max
+        )
+        let isBack = groups.contains { $0.condition.isSame(as: own) }
+        let others = groups.enumerated().compactMap { index, group -> UserGroup? in
+            guard !group.condition.isSame(as: own) else { return nil }
+            // A rollback ends the shares that the release had reached.
+            guard group.share > .none else {
+                return shares[group.condition.key].map { UserGroup(group.condition, at: $0) }
+            }
+            let stays = isBack || shares[group.condition.key] != nil || index > 0 && !isTested
+            return stays ? group : nil
+        }
+        if !others.isEmpty {
+            restored.openAudience()
+            present.openAudience()
+        }
+        (restored.ownRules, restored.others) = (present.ownRules, others)
+        return restored.stored()
     }
 }

@@ -78,7 +78,7 @@ struct RankingMerge {
             .compactMap(self.targetRanks.lacking).recipientRows(of: self.source.flag)
     }
 
-    /// The rows of the target that a result lacks: those that turn the flag off, and the pilots that have it now.
+    /// The rows of the target that a result lacks: those that turn the flag off, and the pilots that have had it.
     func ended(in result: FlagDefinition) -> [RecipientRow] {
         let ranking = FlagRanking(Flag(unstored: result))
         let rows = self.target.rows.filter { row in
@@ -86,7 +86,8 @@ struct RankingMerge {
             guard row.part != .overrides else { return row.share == .none }
             let isPilot = row.own.map { self.target.groups.isWholeGroup($0.rule) } ?? true
             return row.share == .none
-                ? row.own?.rule.isRolloutCondition != true : isPilot && self.target.flag.isServing
+                ? row.own?.rule.isRolloutCondition != true
+                : isPilot && self.target.flag.status != .draft
         }
         .compactMap(Ranks(ranking.rows).lacking).recipientRows(of: self.target.flag)
         return rows.filter(\.isException) + rows.groups(lackingIn: ranking.flag)
