@@ -199,8 +199,6 @@ struct ListSizeTests {
         let added = try copy.author.run("segment add beta zoe")["revision"]
         let path = "\(Acme.production)/segments/beta"
         #expect(try copy.author.get(path)["revision"] == added)
-        let listed = try copy.author.get("\(Acme.production)/segments")["segments"].array
-        #expect(listed.first { $0["key"] == "beta" }?["revision"] == added)
         try copy.reviewer.run("proposal approve \(id) --yes")
         #expect(try copy.author.run("segment get beta")["description"] == "Pilots")
         for filter in ["", "&kind=segment"] {

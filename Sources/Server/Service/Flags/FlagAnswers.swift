@@ -72,13 +72,13 @@ extension SegmentsRequest: ServedRequest {
         try TextSearch.check(self.search)
         return try await context.compute(for: self.environment.organization) {
             let lookup = { view.compiledSegment($0)?.segment }
+            // A list has the stored revisions, as in the JSON of released versions.
             let segments =
                 self.key.isEmpty
                 ? view.segments(after: self.after.isEmpty ? nil : self.after)
-                : lookup(self.key).map { [$0] } ?? []
+                : lookup(self.key).map { [$0.stamped(lookup)] } ?? []
             let search = TextSearch(self.search)
             let found = segments.lazy.filter { search.matches([$0.key, $0.definition.name]) }
-                .map { $0.stamped(lookup) }
             let page = AnswerPage(found, limit: self.limit, bytesMax: bytesMax) {
                 SegmentsResponse(revision: revision, segments: [$0])
             }
