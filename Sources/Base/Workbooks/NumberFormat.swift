@@ -83,12 +83,19 @@ enum NumberFormat: Equatable {
                 places += rest.prefix { $0 != "\"" }.map(Optional.some)
                 rest = rest.drop { $0 != "\"" }.dropFirst()
             case "\\": places += rest.popFirst().map { [$0] } ?? []
-            case "-": places.append(letter)
+            case "-", " ", "(", ")": places.append(letter)
+            // Room for a character, or a fill.
+            case "_", "*": rest = rest.dropFirst()
             default: return nil
             }
         }
-        let literals = places.compactMap(\.self)
-        let isCode = literals.allSatisfy { $0.isLetter || $0.isNumber || "-_/#".contains($0) }
+        while places.last == " " { places.removeLast() }
+        places = Array(places.drop { $0 == " " })
+        // Between fixed digits, more signs cannot be those of an amount.
+        let signs = places.count { $0 == nil } > 1 ? "-_/# .()" : "-_/#"
+        let isCode = places.compactMap(\.self).allSatisfy {
+            $0.isLetter || $0.isNumber || signs.contains($0)
+        }
         let isPadded = !pattern.contains("#") || places.count { $0 == nil } == 1
         return isCode && isPadded && places.last == .some(nil) ? places : nil
     }

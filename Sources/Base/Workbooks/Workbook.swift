@@ -17,6 +17,13 @@ package struct Workbook {
     /// Whether bytes start as a ZIP file does.
     package static func marks(_ bytes: [UInt8]) -> Bool { bytes.starts(with: [0x50, 0x4B, 3, 4]) }
 
+    /// Cells above each other that show the text of the first.
+    package struct Merge: Equatable, Sendable {
+        package let rows: ClosedRange<Int>
+        /// It counts from 0.
+        package let column: Int
+    }
+
     /// The visible rows of a sheet.
     package struct Worksheet {
         package let name: String
@@ -26,6 +33,9 @@ package struct Workbook {
         package let hiddenRows: Int
         /// The hidden columns, which `csv` has too; they count from 0.
         package let hiddenColumns: [Range<Int>]
+        package let merges: [Merge]
+        /// The last row if it sums up the others, so that `csv` lacks it.
+        package let totalRow: Int?
     }
 
     private let archive: ZipArchive
@@ -48,9 +58,11 @@ package struct Workbook {
             guard !reader.csv.isEmpty || reader.hiddenRows > 0 else { continue }
             return Worksheet(
                 name: tab.name,
-                csv: reader.csv,
+                csv: Array(reader.csv.prefix(reader.total?.start ?? .max)),
                 hiddenRows: reader.hiddenRows,
-                hiddenColumns: reader.hiddenColumns
+                hiddenColumns: reader.hiddenColumns,
+                merges: reader.merges,
+                totalRow: reader.total?.row
             )
         }
         return nil

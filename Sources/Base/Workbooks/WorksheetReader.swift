@@ -5,6 +5,12 @@ final class WorksheetReader {
     private(set) var hiddenRows = 0
     /// They count from 0.
     private(set) var hiddenColumns: [Range<Int>] = []
+    private(set) var merges: [Workbook.Merge] = []
+    /// The last row, if it sums up those above, and where it starts in `csv`.
+    private(set) var total: (row: Int, start: Int)?
+    private var rowStart = 0
+    /// The last row with a formula, by column.
+    private var formulaRows: [Int: Int] = [:]
     private var isHidden = false
     private var lastHiddenRow = 0
     private let contents: WorkbookContents
@@ -14,6 +20,8 @@ final class WorksheetReader {
     private var written = (row: 1, column: 1)
     private var (type, style, value, formula) = ("", 0, "", "")
     private var inline = RichText()
+
+    private static let aggregates = ["=SUBTOTAL(", "=AGGREGATE(", "=SUM(", "=COUNT(", "=COUNTA("]
 
     init(_ contents: WorkbookContents, bytesMax: Int) {
         (self.contents, self.bytesMax) = (contents, bytesMax)
@@ -30,9 +38,16 @@ final class WorksheetReader {
                 first > 0, first <= last, self.hiddenColumns.count < Workbook.columnsMax
             else { throw .damaged }
             self.hiddenColumns.append(first - 1..<last)
+        case .start("mergeCell", let attributes):
+            let corners = (attributes["ref"] ?? "").split(separator: ":")
+            let rows = corners.compactMap { Int($0.drop(while: \.isLetter)) }
+            guard rows.count == 2, rows[0] < rows[1] else { return }
+            guard self.merges.count < Workbook.rowsMax else { throw .damaged }
+            self.merges.append(
+                Workbook.Merge(rows: rows[0]...rows[1], column: Self.column(of: corners[0]) - 1)
+            )
         case .start("c", let attributes):
-            let letters = attributes["r"]?.utf8.prefix(4).prefix { (65...90).contains($0) }
-            self.column = letters?.reduce(0) { $0 * 26 + Int($1) - 64 } ?? self.column + 1
+            self.column = attributes["r"].map(Self.column) ?? self.column + 1
             (self.type, self.style) = (attributes["t"] ?? "n", Int(attributes["s"] ?? "") ?? 0)
             (self.value, self.formula) = ("", "")
         case .end("v", let text): self.value = text
@@ -41,8 +56,27 @@ final class WorksheetReader {
             var text = try self.text()
             if case .prefixed(let prefix) = self.format, !text.isEmpty { text = prefix + text }
             try self.write(text)
+            self.noteFormula()
         default: self.inline.take(event)
         }
+    }
+
+    /// The column of a cell such as `C7`; it counts from 1.
+    private static func column(of cell: some StringProtocol) -> Int {
+        cell.utf8.prefix(4).prefix { (65...90).contains($0) }.reduce(0) { $0 * 26 + Int($1) - 64 }
+    }
+
+    /// A sum that every row has is a value of that row.
+    private func noteFormula() {
+        guard !self.formula.isEmpty else { return }
+        let isFirst = self.formulaRows.updateValue(self.row, forKey: self.column) == nil
+        // The range of a sum across its own row ends with the number of that row.
+        let end = self.formula.dropLast().reversed().prefix(while: \.isNumber).reversed()
+        guard isFirst, self.written == (self.row, self.column), Int(String(end)) != self.row,
+            Self.aggregates.contains(where: self.formula.uppercased().hasPrefix),
+            !self.formula.contains("!")
+        else { return }
+        self.total = (self.row, self.rowStart)
     }
 
     private var format: NumberFormat {
@@ -77,6 +111,7 @@ final class WorksheetReader {
             self.csv.isEmpty
             ? (self.row, self.column) >= self.written : (self.row, self.column) > self.written
         guard isInOrder, (1...Workbook.columnsMax).contains(self.column) else { throw .damaged }
+        if self.row != self.written.row { (self.rowStart, self.total) = (self.csv.count, nil) }
         self.csv += repeatElement(UInt8(ascii: "\n"), count: self.row - self.written.row)
         let start = self.row == self.written.row ? self.written.column : 1
         self.csv += repeatElement(UInt8(ascii: ","), count: self.column - start)

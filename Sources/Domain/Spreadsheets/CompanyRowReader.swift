@@ -40,7 +40,8 @@ struct CompanyRowReader {
     mutating func finish(isLast: Bool) {
         guard self.problems.isEmpty else { return }
         let fields = [self.changes.name, self.changes.plan, self.changes.region]
-        guard !isLast || !self.mayBeTotal || fields.contains(where: { $0 != nil }) else {
+        let isSum = self.mayBeTotal && (isLast || SheetColumn.folded(self.id) == "subtotal")
+        guard !isSum || fields.contains(where: { $0 != nil }) else {
             self.report(.rowIsTotal(self.id))
             return
         }
@@ -60,7 +61,8 @@ struct CompanyRowReader {
 
     /// Whether an ID looks like the label of a sum.
     static func isTotal(_ id: String) -> Bool {
-        ["total", "totales", "totals", "sum", "suma"].contains(id.lowercased())
+        ["total", "totales", "totals", "sum", "suma", "subtotal", "grand total", "total general"]
+            .contains(id.lowercased())
     }
 
     /// Reads the cell of a field.

@@ -20,6 +20,8 @@ package struct CompanySheet: Sendable {
     package private(set) var entries: [Entry] = []
     /// What is wrong with the others.
     package private(set) var problems: [SheetProblem] = []
+    /// The reasons to check what was read.
+    package private(set) var warnings: [Phrase]
     private let source: (sheet: Sheet, uses: [CompanyColumn], decimalSign: DecimalSign?)
 
     /// The headings of the table.
@@ -109,6 +111,7 @@ package struct CompanySheet: Sendable {
     ) {
         let decimalSign = decimalSign ?? sheet.decimalSign
         self.source = (sheet, uses, decimalSign)
+        self.warnings = sheet.origin.warnings
         let fields = uses.filter(\.isField)
         guard !sheet.rows.isEmpty, fields.contains(.id), Set(fields).count == fields.count else {
             self.problems = [sheet.rows.isEmpty ? Self.noRows : Self.unmatchedColumns]
@@ -195,6 +198,19 @@ package struct CompanySheet: Sendable {
         }
         self.resolve(plans: plans)
         self.resolve(attributesOf: companies)
+        self.checkLetterCase(among: Set(companies.lazy.map(\.id)))
+    }
+
+    /// Warns of the first new company whose ID another one has in another letter case.
+    private mutating func checkLetterCase(among ids: Set<String>) {
+        let unnamed = ids.subtracting(self.entries.lazy.map(\.id))
+        let known = Dictionary(unnamed.map { ($0.lowercased(), $0) }, uniquingKeysWith: min)
+        for entry in self.entries where !ids.contains(entry.id) {
+            guard let other = known[entry.id.lowercased()] else { continue }
+            return self.warnings.append(
+                SheetProblem(.companyInOtherCase(entry.id, other), row: entry.row).placed
+            )
+        }
     }
 
     /// Calls attributes as `companies` do: `Seats` is the attribute `seats` if there is such.

@@ -1,4 +1,4 @@
-internal import Flags
+package import Flags
 
 /// The IDs in a file: one on each line, one line of them, a column of a table, or a JSON list.
 package struct IDList: Equatable, Sendable {
@@ -6,11 +6,21 @@ package struct IDList: Equatable, Sendable {
     package private(set) var ids: [String] = []
     /// The heading of their column; empty if it has none.
     package private(set) var heading = ""
-    package private(set) var origin: SheetSource.Origin
+    package let origin: SheetSource.Origin
+    /// The first entry that is unlike an ID, such as a note or the message of a program; `ids` has it too.
+    package private(set) var doubt: SheetProblem?
+    /// The heading of another column that can have the IDs.
+    private var rival: String?
     /// Whether names with blanks can stand for the values.
     private let takesNames: Bool
     /// Whether the values name users, companies or other things, and are no versions or amounts.
     private let areIdentifiers: Bool
+
+    /// The reasons to check what was read.
+    package var warnings: [Phrase] {
+        self.origin.warnings
+            + [self.doubt?.placed, self.rival.map { .otherColumn($0) }].compactMap(\.self)
+    }
 
     /// The usual headings of the values of an attribute; an earlier one is preferred.
     private static func headings(for attribute: String) -> [String] {
@@ -72,6 +82,11 @@ package struct IDList: Equatable, Sendable {
             }
             if let header = Self.header(in: rows, names, isNamed: !column.isEmpty) {
                 try self.readColumn(header.column, of: rows[header.row...])
+                var others = rows[header.row].cells
+                others.remove(at: header.column)
+                self.rival = others.first { heading in
+                    Self.endsInID(heading) && Self.rank(of: heading, among: names) != nil
+                }
                 if column.isEmpty,
                     source.hiddenColumns.contains(where: { $0.contains(header.column) })
                 {
@@ -88,7 +103,7 @@ package struct IDList: Equatable, Sendable {
         {
             throw SheetProblem(.idOrComment(marked.prefix(40)))
         }
-        guard !self.ids.isEmpty else { throw SheetProblem(self.origin.warning ?? .noIDs) }
+        guard !self.ids.isEmpty else { throw SheetProblem(self.origin.warnings.first ?? .noIDs) }
     }
 
     /// Whether a name ends with the word ID, as `distinct_id` and `accountId` do.
@@ -186,6 +201,12 @@ package struct IDList: Equatable, Sendable {
             ? rows.prefix { Self.filled($0)[0].contains(" ") }.count : nil
     }
 
+    /// The position of a heading among some, in the singular or the plural.
+    private static func rank(of heading: String, among names: [String]) -> Int? {
+        let folded = SheetColumn.folded(heading)
+        return names.lazy.map(SheetColumn.folded).firstIndex { [$0, $0 + "s"].contains(folded) }
+    }
+
     /// The position of the first of some headings that a row has.
     private static func column(in row: SheetRow, _ names: [String]) -> Int? {
         let folded = row.cells.map(SheetColumn.folded)
@@ -202,18 +223,24 @@ package struct IDList: Equatable, Sendable {
     ) -> (row: Int, column: Int)? {
         // In a plain list, `user` can be an ID: there, only a title can be above a heading.
         let titles = Self.titles(of: rows)
+        var best: (row: Int, column: Int, rank: Int)?
         for (index, row) in rows.prefix(SheetLimits.headerRowsMax).enumerated() {
             guard
                 index <= titles ?? .max || row.number > rows[index - 1].number + 1 && index == 1
                     || isNamed
             else { break }
-            if let column = Self.column(in: row, names),
-                titles != nil || Self.filled(row).count > 1 || column > 0 || isNamed
-            {
-                return (index, column)
-            }
+            // A label such as `Customer` can be in a block above the table.
+            guard best == nil || row.number > rows[index - 1].number + 1,
+                let column = Self.column(in: row, names),
+                titles != nil || Self.filled(row).count > 1 || column > 0 || isNamed || best != nil,
+                let rank = Self.rank(of: row.cells[column], among: names),
+                rank < best?.rank ?? .max,
+                best == nil || Self.endsInID(row.cells[column])
+                    || row.cells[column].lowercased() == "id"
+            else { continue }
+            best = (index, column, rank)
         }
-        return nil
+        return best.map { ($0.row, $0.column) }
     }
 
     /// Reads a column; the first row is the header.
@@ -273,7 +300,12 @@ package struct IDList: Equatable, Sendable {
     private mutating func add(_ cells: ArraySlice<String>, of row: SheetRow) throws(SheetProblem) {
         for cell in cells where !cell.isEmpty && !SheetValue.isNull(cell) {
             do throws(SheetProblem) {
-                self.ids.append(try SheetValue.id(cell, isExact: !self.areIdentifiers))
+                let id = try SheetValue.id(cell, isExact: !self.areIdentifiers)
+                self.ids.append(id)
+                guard self.doubt == nil,
+                    SheetValue.isUnlikeID(id, allowsWords: self.takesNames || !self.areIdentifiers)
+                else { continue }
+                self.doubt = SheetProblem(.unlikeID(id.prefix(40)), row: row.number)
             } catch {
                 throw error.at(row: row.number)
             }

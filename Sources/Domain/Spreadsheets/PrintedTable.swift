@@ -13,30 +13,70 @@ struct PrintedTable {
     /// Whether a rule has marked the first row as the header.
     private(set) var isFramed = false
 
-    init(_ text: [UInt8]) {
-        self.text = Self.withPlainFrame(Array(text[..<Self.footerStart(in: text)]))
-        let head = self.text.split(
+    init(_ printed: [UInt8]) throws(SheetProblem) {
+        let text = Self.withPlainFrame(printed)
+        let head = text.split(
             separator: Self.lineFeed,
             maxSplits: Self.headLinesMax,
             omittingEmptySubsequences: false
         ).prefix(Self.headLinesMax)
-        guard let header = head.firstIndex(where: { !Self.isAboveHeader($0) }),
-            let rule = head.dropFirst(header + 1).first, Self.isRule(rule)
-        else { return }
-        let lines = self.text.split(separator: Self.lineFeed, omittingEmptySubsequences: false)
-        let columns = Columns(rule: Self.string(rule))
-        var csv = Array("sep=,\n".utf8)
-        for (index, line) in lines.enumerated() {
-            if index >= header, !Self.isRule(line), !line.starts(with: "```".utf8) {
-                let cells = columns.cells(of: Self.string(line))
-                csv +=
-                    cells.map { "\"\($0.replacing("\"", with: "\"\""))\"" }
-                    .joined(separator: ",").utf8
+        guard let (header, rule) = Self.header(in: Array(head)) else {
+            self.text = Array(text[..<Self.footerStart(in: text)])
+            // sqlcmd underlines the headings of separated values too.
+            if let line = head.dropFirst().first, line.starts(with: "--".utf8),
+                line.endIndex <= self.text.count,
+                line.allSatisfy("-,;\t\r".utf8.contains), line.contains(where: ",;\t".utf8.contains)
+            {
+                self.text.removeSubrange(line.indices)
             }
-            csv.append(Self.lineFeed)
+            return
+        }
+        let lines = text.split(separator: Self.lineFeed, omittingEmptySubsequences: false)
+        let columns = Columns(rule: Self.string(lines[rule]))
+        let headings = columns.cells(of: Self.string(lines[header])).map(\.trimmingBlanks)
+        var csv = Array("sep=,\n".utf8)
+        var hasEnded = false
+        for (index, bytes) in lines.enumerated() {
+            defer { csv.append(Self.lineFeed) }
+            guard index == header || index > rule, !Self.isRule(bytes),
+                !bytes.starts(with: "```".utf8)
+            else { continue }
+            let line = Self.string(bytes)
+            let isFramed = columns.frames(line)
+            if hasEnded, isFramed, lines.dropFirst(index + 1).first.map(Self.isRule) == true,
+                !line.isEmpty
+            {
+                guard columns.cells(of: line).map(\.trimmingBlanks) == headings else {
+                    throw SheetProblem(.secondTable, row: index + 1)
+                }
+                hasEnded = false
+                continue
+            }
+            hasEnded = hasEnded || index > rule && (!isFramed || Self.isCount(line))
+            // Somebody can have added IDs below the output.
+            guard !hasEnded || !Self.isMessage(line) else { continue }
+            let cells = hasEnded ? [line] : columns.cells(of: line)
+            csv +=
+                cells.map { "\"\($0.replacing("\"", with: "\"\""))\"" }.joined(separator: ",").utf8
         }
         self.text = csv
         self.isFramed = true
+    }
+
+    /// The positions of the header and of the rule below it, among the first lines.
+    private static func header(in lines: [Line]) -> (header: Int, rule: Int)? {
+        guard let first = lines.firstIndex(where: { !Self.isAboveHeader($0) }),
+            let rule = lines[first...].firstIndex(where: Self.isRule)
+        else { return nil }
+        // Below a top border, DuckDB has a second line with the types.
+        if first > 0, Self.isRule(lines[first - 1]), lines[first].first == UInt8(ascii: "|"),
+            rule <= first + 2
+        {
+            return (first, rule)
+        }
+        // Only a rule with several columns tells a title from the first entries of a list.
+        return rule == first + 1 || Columns(rule: Self.string(lines[rule])).count > 1
+            ? (rule - 1, rule) : nil
     }
 
     /// A table in box-drawing characters, with those of ASCII.
@@ -60,22 +100,33 @@ struct PrintedTable {
             let words = Self.string(line).split(whereSeparator: \.isWhitespace)
             // psql can add the time of the query.
             if words.isEmpty || ["Time:", "Duración:"].contains(words[0]) { continue }
-            let count = words[0].drop { $0 == "(" }
-            let isCount =
-                words.count > 1 && !count.isEmpty && count.allSatisfy(\.isDigit)
-                && ["row", "rows", "fila", "filas"].contains(words[1].prefix(while: \.isLetter))
             let isWhole = line.startIndex == 0 || text[line.startIndex - 1] == Self.lineFeed
-            let isClosed = words.last?.last.map { ").".contains($0) } == true
-            return isCount && isWhole && isClosed ? line.startIndex : text.endIndex
+            return isWhole && Self.isCount(Self.string(line)) ? line.startIndex : text.endIndex
         }
         return text.endIndex
+    }
+
+    /// Whether a line gives the number of rows.
+    private static func isCount(_ line: String) -> Bool {
+        guard line.last.map({ ").".contains($0) }) == true else { return false }
+        let words = line.split(whereSeparator: \.isWhitespace)
+        let count = words[0].drop { $0 == "(" }
+        return words.count > 1 && !count.isEmpty && count.allSatisfy(\.isDigit)
+            && ["row", "rows", "fila", "filas"].contains(words[1].prefix(while: \.isLetter))
+    }
+
+    /// Whether a line below a table is from the client: a sentence, a prompt or a confirmation.
+    private static func isMessage(_ line: String) -> Bool {
+        let text = line.trimmingBlanks
+        return text.contains(" ") || ["COMMIT", "ROLLBACK", "GO"].contains(text)
+            || text.last.map { "#>$".contains($0) } == true
     }
 
     /// Whether a line is empty, a rule, a code fence, a query, or its confirmation.
     private static func isAboveHeader(_ line: Line) -> Bool {
         let text = Self.string(line).trimmingBlanks
         return ["", "SET", "BEGIN"].contains(text) || text.hasPrefix("```") || Self.isRule(line)
-            || text.hasSuffix(";") && text.contains(" ")
+            || (text.hasSuffix(";") || text.hasSuffix("'.")) && text.contains(" ")
     }
 
     private static func isRule(_ line: Line) -> Bool {
@@ -103,6 +154,11 @@ private struct Columns {
         self.hasBorder = rule.trimmingBlanks.first.map { "+|".contains($0) } == true
         self.starts = marks.indices.filter { marks[$0] == "-" && ($0 == 0 || marks[$0 - 1] != "-") }
     }
+
+    var count: Int { self.starts.count }
+
+    /// Whether a line can be a row.
+    func frames(_ line: String) -> Bool { !self.hasBorder || line.trimmingBlanks.first == "|" }
 
     func cells(of line: String) -> [String] {
         guard self.hasBars else {

@@ -1,4 +1,5 @@
 internal import Flags
+internal import Workbooks
 
 /// A table that people saved from a spreadsheet, as text or as a workbook.
 ///
@@ -54,11 +55,11 @@ package struct Sheet: Sendable {
         var reader = SheetRowReader(source.text, separator: separator, from: start)
         var headings: [Heading]?
         var rows: [SheetRow] = []
-        var omitted = 0
+        var (omitted, headerRow) = (0, 0)
         while let row = try reader.next() {
             guard let found = headings else {
                 guard row.number <= SheetLimits.headerRowsMax else { break }
-                headings = try Self.headings(row, columns)
+                (headings, headerRow) = (try Self.headings(row, columns), row.number)
                 continue
             }
             guard !row.isEmpty else { continue }
@@ -78,6 +79,34 @@ package struct Sheet: Sendable {
         self.origin = source.origin
         self.headings = headings
         self.rows = rows
+        try self.fill(
+            source.merges.filter { $0.rows.lowerBound > headerRow && $0.column < headings.count }
+        )
+    }
+
+    /// Gives each row of some merged cells their text.
+    private mutating func fill(_ merges: [Workbook.Merge]) throws(SheetProblem) {
+        guard !merges.isEmpty else { return }
+        var cells = self.rows.map(\.cells)
+        let numbers = self.rows.map(\.number)
+        var (index, ends): (Int, [Int: Int]) = (0, [:])
+        for merge in merges.sorted(by: { $0.rows.lowerBound < $1.rows.lowerBound }) {
+            guard
+                ends.updateValue(merge.rows.upperBound, forKey: merge.column) ?? 0
+                    < merge.rows.lowerBound
+            else { throw SheetProblem(.workbookDamaged) }
+            while index < numbers.count, numbers[index] < merge.rows.lowerBound { index += 1 }
+            let covered = numbers[index...].prefix(while: merge.rows.contains).indices
+            guard !covered.isEmpty else { continue }
+            guard numbers[index] == merge.rows.lowerBound else {
+                throw SheetProblem(
+                    .mergedIntoHidden(self.headings[merge.column].text),
+                    row: numbers[index]
+                )
+            }
+            for row in covered { cells[row][merge.column] = cells[index][merge.column] }
+        }
+        self.rows = zip(numbers, cells).map(SheetRow.init)
     }
 
     /// Replaces the cells of a column.

@@ -7,21 +7,17 @@ package struct SheetSource: Equatable, Sendable {
     package struct Origin: Equatable, Sendable {
         /// The name of the sheet; `nil` for a text file.
         package var sheet: String?
-        /// The number of rows that were hidden, and are left out.
-        package var hiddenRows = 0
-
-        /// The warning about those rows.
-        package var warning: Phrase? {
-            self.hiddenRows == 0 ? nil : .hiddenRowsLeftOut(self.hiddenRows)
-        }
+        /// The warnings about the parts of the file that are left out.
+        package fileprivate(set) var warnings: [Phrase] = []
     }
 
     /// UTF-8.
     let text: [UInt8]
-    let origin: Origin
+    private(set) var origin = Origin()
     /// Whether the first row is certainly the header, as in the output of a database client.
     var startsWithHeader = false
     private(set) var hiddenColumns: [Range<Int>] = []
+    private(set) var merges: [Workbook.Merge] = []
 
     /// Reads a text file, or the sheet of a workbook that was open.
     ///
@@ -33,9 +29,8 @@ package struct SheetSource: Equatable, Sendable {
             throw SheetProblem(.fileTooLarge(SheetLimits.bytesMax >> 20))
         }
         guard Workbook.marks(bytes) else {
-            let printed = PrintedTable(try SheetText.utf8(bytes))
+            let printed = try PrintedTable(SheetText.utf8(bytes))
             self.text = printed.text
-            self.origin = Origin()
             self.startsWithHeader = printed.isFramed
             return
         }
@@ -55,10 +50,18 @@ package struct SheetSource: Equatable, Sendable {
                 chosen = other
             }
             guard tables < 2 else { throw Self.whichSheet(open) }
+            if tables == 1 {
+                self.origin.warnings.append(.openSheetLeftOut(TextRules.abridged(open.name)))
+            }
         }
         self.text = chosen?.csv ?? []
         self.hiddenColumns = chosen?.hiddenColumns ?? []
-        self.origin = Origin(sheet: chosen?.name ?? "", hiddenRows: chosen?.hiddenRows ?? 0)
+        self.merges = chosen?.merges ?? []
+        self.origin.sheet = chosen?.name ?? ""
+        if let count = chosen?.hiddenRows, count > 0 {
+            self.origin.warnings.append(.hiddenRowsLeftOut(count))
+        }
+        if let row = chosen?.totalRow { self.origin.warnings.append(.totalLeftOut(row)) }
     }
 
     private static func whichSheet(_ open: Workbook.Worksheet) -> SheetProblem {

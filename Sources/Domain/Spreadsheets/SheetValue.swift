@@ -61,6 +61,20 @@ package enum SheetValue {
         return id
     }
 
+    /// Whether a text is rather a note, markup, a frame, several IDs, or a mark for a missing value.
+    ///
+    /// - Parameter allowsWords: whether a name or another text can be meant.
+    static func isUnlikeID(_ text: String, allowsWords: Bool) -> Bool {
+        let scalars = text.unicodeScalars
+        let isMarked =
+            scalars.first.map { "<(•-".unicodeScalars.contains($0) } == true && Double(text) == nil
+        return isMarked || ["NaN", "None", "null", "undefined", "N/A"].contains(text)
+            || !text.contains { $0.isLetter || $0.isNumber }
+            || scalars.contains { !$0.isASCII && $0.properties.generalCategory == .format }
+            || !allowsWords
+                && (text.utf8.contains(where: " ,;".utf8.contains) || "'.".contains(text.prefix(1)))
+    }
+
     /// Whether a cell is a database's mark for a missing value.
     static func isNull(_ cell: String) -> Bool { cell == "NULL" || cell == "\\N" }
 

@@ -1,3 +1,4 @@
+import Flags
 import Spreadsheets
 import Testing
 
@@ -24,9 +25,45 @@ struct IDListTests {
         "┌──────┐\n│ who  │\n├──────┤\n│ ana  │\n│ luis │\n└──────┘\n",
         "SET\n who\n-----\n ana\n luis\n", "distinct_id\nana\nluis", "tenantId\nana\nluis",
         "account_id,email\nana,a@x\nluis,l@x", "0\nana\nluis", "id,n\nana,1\nid,n\nluis,2",
+        "who\n---\nana\nluis\n\n(2 rows affected)\n\nCompletion time: 2027-01-04T10:11:12\n",
+        "BEGIN\n who\n-----\n ana\n luis\n(2 rows)\n\nCOMMIT\nshop=# ",
+        "+------+\n| who  |\n|------|\n| ana  |\n| luis |\n+------+\n2 Row(s) produced. Time: 1s\nsql>",
+        "Changed database context to 'shop'.\nwho\n----\nana\nluis\n\n(2 row(s) affected)",
+        "┌─────────┐\n│ who     │\n│ varchar │\n├─────────┤\n│ ana     │\n│ luis    │\n└─────────┘\n",
+        " who\n-----\n ana\n(1 row)\n\n who\n-----\n luis\n(1 row)",
+        " who\n-----\n ana\n(1 row)\nluis",
+        "  Pilots\n id   | n\n------+---\n ana  | 1\n luis | 2\n", "id,n\n--,--\nana,1\nluis,2",
+        "Customer,Globex\nOwner,Eva\n\nName,User ID\nAna,ana\nLuis,luis",
     ])
     func everyFormGivesTheSameIDs(text: String) throws {
-        #expect(try self.ids(text) == ["ana", "luis"])
+        let list = try IDList(Array(text.utf8))
+        #expect(list.ids == ["ana", "luis"] && list.warnings.isEmpty)
+    }
+
+    @Test(arguments: [
+        "Do NOT add", "Empty set (0.00 sec)", "(null)", "NaN", "<td>a</td>", "-----------",
+        "\"a,b\"", "'00123",
+        "\u{202A}eva",
+    ])
+    func anEntryThatIsUnlikeAnIDIsNamed(entry: String) throws {
+        #expect(try IDList(Array("id,n\nana,1\n\(entry),2\nluis,3".utf8)).doubt?.row == 3)
+    }
+
+    @Test func usualIDsRaiseNoDoubt() throws {
+        let ids =
+            #"id\#nauth0|1\#n-100123\#n+5215512345678\#n{6F96-FF}\#nACME\ana\#no'hara@x.example\#nñandú"#
+        #expect(try IDList(Array(ids.utf8)).doubt == nil)
+        #expect(try IDList(Array("\"Acme, Inc.\"\nHooli".utf8), attribute: "company").doubt == nil)
+    }
+
+    @Test func anotherColumnOfIDsIsNamed() throws {
+        let table = Array("ID,Customer ID,Plan ID\n1,ana,A".utf8)
+        #expect(
+            try IDList(table).warnings.map(\.english).joined().contains(
+                "'Customer ID' was not read"
+            )
+        )
+        #expect(try IDList(table, column: "ID").warnings.isEmpty)
     }
 
     @Test(arguments: [
@@ -72,6 +109,11 @@ struct IDListTests {
         ("id;n\n1.001;a", "'1.001' is a number"), (" id \n----\n(0 rows)", "no IDs"),
         ("id\n---\na\n1E+05", "row 4"), ("ana|Ana Paz\nluis|Luis", "the columns 'ana'"),
         ("id = ana\n\nid = luis", "part of a record"), ("ana\n#bob\nluis", "an ID or a comment"),
+        (
+            " id\n----\n a\n(1 row)\n\n count\n------\n 1\n(1 row)",
+            "row 6: a table with other columns"
+        ),
+        ("id\n---\n\n(0 rows affected)\n\nCompletion time: now", "no IDs"),
         ("name,id\nAcme, Inc,ana\nShop,luis", "row 2: there are more cells"),
         ("-[ RECORD 1 ]\nid | ana\n-[ RECORD 2 ]\nid | luis", "part of a record"),
     ])

@@ -67,6 +67,7 @@ def test_a_hidden_column_is_not_taken_unasked(organization):
 def test_a_code_keeps_the_text_of_its_format(organization):
     shown = {'"C-"0000': "C-1234", r"00\-000": "01-234", '"U"General': "U1234", "#,##0": "1234", '0" kg"': "1234", '"$"0': "1234"}
     shown |= {"[$-409]00000": "01234", "00000;-00000": "01234", '"u-"@': "u-1234", "[$€-407]0": "1234"}
+    shown |= {"000 000": "001 234", "00000_)": "01234", '"USD "0': "1234", "# ##0": "1234"}
     for pattern, text in shown.items():
         book, key = workbook(["ID"], [1234]), new_name()
         book.active["A2"].number_format = pattern
@@ -81,6 +82,21 @@ def test_companies_come_from_a_workbook(organization, tmp_path):
     bandera("company", "import", tmp_path / "companies.xlsx", "--organization", organization.name)
     (company,) = bandera("company", "list", "--organization", organization.name)["companies"]
     assert (company["name"], company["attributes"]) == ("Globex, S.A.", {"seats": 40, "since": "2024-03-09"})
+
+
+def test_a_row_of_totals_is_no_id(organization):
+    book = workbook(["ID", "a", "b"], [7, 1, "=SUM(A2:B2)"], [8, 1, "=SUM(A3:B3)"], ["=SUBTOTAL(103,A2:A3)"])
+    assert any("row 4 was left out" in warning for warning in add(organization, saved(book), "total").json()["warnings"])
+    assert included(organization, "total") == ["7", "8"]
+
+
+def test_a_merged_cell_counts_for_each_of_its_rows(organization, tmp_path):
+    book = workbook(["ID", "region"], ["a", "MX"], ["b"], ["c"])
+    book.active.merge_cells("B2:B3")
+    book.save(tmp_path / "companies.xlsx")
+    bandera("company", "import", tmp_path / "companies.xlsx", "--organization", organization.name)
+    companies = bandera("company", "list", "--organization", organization.name)["companies"]
+    assert [company["region"] for company in companies] == ["MX", "MX", ""]
 
 
 def replacing(name, *pieces):

@@ -181,6 +181,37 @@ extension Phrase {
         es:
             "se omitieron filas ocultas: {0}; para incluirlas, quita el filtro o muéstralas, y guarda"
     )
+    static let totalLeftOut = Phrase(
+        en: "row {0} was left out: it sums up the rows above",
+        es: "se omitió la fila {0}: resume las filas anteriores"
+    )
+    static let openSheetLeftOut = Phrase(
+        en: "the open sheet '{0}' was left out: it has no column id",
+        es: "se omitió la hoja abierta '{0}': no tiene una columna id"
+    )
+    static let mergedIntoHidden = Phrase(
+        en:
+            "its cell in the column '{0}' is merged with a hidden or empty row: unmerge the cells, and fill each",
+        es:
+            "su celda de la columna '{0}' está combinada con una fila oculta o vacía: separa las celdas y llena cada una"
+    )
+    static let secondTable = Phrase(
+        en: "a table with other columns starts here: keep one table in the file",
+        es: "aquí empieza una tabla con otras columnas: deja una sola tabla en el archivo"
+    )
+    static let unlikeID = Phrase(
+        en:
+            "'{0}' does not look like an ID: if it is none, remove such rows; if it is one, send a JSON list",
+        es: "'{0}' no parece un ID: si no lo es, quita esas filas; si lo es, envía una lista JSON"
+    )
+    static let otherColumn = Phrase(
+        en: "the column '{0}' was not read: to choose another column, name it (--column)",
+        es: "no se leyó la columna '{0}': para elegir otra columna, indícala (--column)"
+    )
+    static let companyInOtherCase = Phrase(
+        en: "'{0}' becomes a new company beside '{1}': letter case matters in IDs",
+        es: "'{0}' será una empresa nueva junto a '{1}': las mayúsculas importan en los ID"
+    )
     static let columnHidden = Phrase(
         en: "the column '{0}' is hidden: name the one with the IDs (--column)",
         es: "la columna '{0}' está oculta: indica la de los ID (--column)"

@@ -71,14 +71,14 @@ extension EditSegmentRequest: ChangeSetRequest {
             among: ids.count,
             list
         )
-        if self.isRemoval, !segment.rules.isEmpty {
+        if self.isRemoval || self.isExclusive, !segment.rules.isEmpty {
             draft.warnings = [.rulesStillInclude(self.key)]
         }
         if known == nil, self.attribute.isEmpty, ids.allSatisfy({ $0.contains("@") }) {
             draft.warnings = [.addressesAsUsers]
         }
         if isOfCompanies { draft.warnings = [.listsCompanies(self.key)] }
-        draft.warnings += [list?.origin.warning].compactMap(\.self)
+        draft.warnings += list?.warnings ?? []
         if self.isRemoval {
             let absent = seen.subtracting((known?.included ?? []).lazy.map { Array($0.utf8) })
             draft.reminders = self.warnings(aboutSchedulesAdding: absent, to: place, in: present)
@@ -121,7 +121,10 @@ extension EditSegmentRequest: ChangeSetRequest {
             return nil
         }
         do throws(SheetProblem) {
-            return try IDList(self.file, column: self.column, attribute: attribute)
+            let list = try IDList(self.file, column: self.column, attribute: attribute)
+            // The error message of a query must not replace a list.
+            if self.isExclusive, let doubt = list.doubt { throw doubt }
+            return list
         } catch {
             throw .invalid(error.placed)
         }

@@ -49,8 +49,8 @@ extension Phrase {
     )
     static let rulesStillInclude = Phrase(
         en:
-            "the rules of segment {0} can still include them; its list of exclusions overrides the rules",
+            "the rules of segment {0} can still include users whom it does not list; its list of exclusions overrides the rules",
         es:
-            "las reglas del segmento {0} aún pueden incluirlos; su lista de excluidos prevalece sobre las reglas"
+            "las reglas del segmento {0} aún pueden incluir a usuarios que no están en su lista; su lista de excluidos prevalece sobre las reglas"
     )
 }

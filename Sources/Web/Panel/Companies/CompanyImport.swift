@@ -24,6 +24,7 @@ struct CompanyImport {
     let createsPlans: Bool
     /// By row; if one concerns the whole file, there are no items.
     private(set) var problems: [SheetProblem] = []
+    let warnings: [Phrase]
 
     init(
         _ table: Sheet,
@@ -43,7 +44,7 @@ struct CompanyImport {
         sheet.useCountryCodes(except: Set(known.map(\.region)))
         self.missingPlans = sheet.plans(besides: plans, of: organization)
         sheet.resolve(plans: plans + (createsPlans ? self.missingPlans : []), companies: known)
-        self.types = sheet.types
+        (self.types, self.warnings) = (sheet.types, sheet.warnings)
         self.problems = Array(
             sheet.problems.sorted { $0.row ?? 0 < $1.row ?? 0 }.prefix(SheetLimits.problemsMax)
         )

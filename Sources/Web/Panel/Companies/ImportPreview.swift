@@ -28,13 +28,13 @@ struct ImportPreview: PanelView {
             """
     }
 
-    /// The sheet of a workbook, and its hidden rows.
+    /// The sheet of a workbook, and the reasons to check what was read.
     private var origin: HTML {
-        let origin = self.found.table.origin
-        guard let name = origin.sheet else { return "" }
-        let sheet = self.say("From the sheet “\(name)”.", "De la hoja “\(name)”.")
-        guard let warning = origin.warning else { return "<p class=\"any\">\(sheet)</p>" }
-        return .notice(.warn, "\(sheet) \(self.sentence(for: SheetProblem(warning)))")
+        let sheet = self.found.table.origin.sheet.map { name -> HTML in
+            "<p class=\"any\">\(self.say("From the sheet “\(name)”.", "De la hoja “\(name)”."))</p>"
+        }
+        return
+            "\(sheet ?? "")\(each: self.found.warnings, { .notice(.warn, "\(self.sentence(for: SheetProblem($0)))") })"
     }
 
     /// The offer to create the plans that the organization lacks.

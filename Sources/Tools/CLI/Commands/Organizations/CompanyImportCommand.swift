@@ -144,7 +144,7 @@ struct CompanyImportCommand: AsyncParsableCommand {
         if let name = sheet.origin.sheet {
             StandardStreams.error("sheet: \(Table.printable(name))\n")
         }
-        if let warning = sheet.origin.warning { StandardStreams.warn(warning.english) }
+        for warning in sheet.warnings { StandardStreams.warn(warning.english) }
         let columns = zip(sheet.headings, sheet.types).compactMap { heading, type in
             type.map { (name: Table.printable(heading.name), type: $0) }
         }
