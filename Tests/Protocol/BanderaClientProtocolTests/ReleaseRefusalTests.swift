@@ -238,7 +238,7 @@ import WireTestKit
                 self.environment,
                 FlagDefinition(key: key, targeting: Targeting(overrides: overrides))
             ),
-            .putSegment(self.environment, SegmentDefinition(key: "s", included: many)),
+            .putSegment(self.environment, SegmentDefinition(key: "s", included: many + many)),
             .putSegment(self.environment, SegmentDefinition(key: "s", rules: many.map { _ in [] })),
             .startRelease(
                 self.environment,

@@ -102,6 +102,35 @@ struct LongListTests {
         #expect(try self.included() == Set(ids))
     }
 
+    @Test(.fullSize) func aPutOverHTTPTakesTheLongestListAndShowsItsPlan() throws {
+        let ids = Self.ids(100_000)
+        let (path, body): (String, JSON) = (
+            "\(Acme.production)/segments/beta", ["included": JSON(ids.map { "\($0)" })]
+        )
+        let plan = try self.admin.send("PUT", "\(path)?dry_run", body)["changes"].single()
+        #expect(
+            plan["subject"] == "beta"
+                && plan["differences"][0]["after"]["included_count"] == 100_000
+        )
+        try self.admin.send("PUT", path, body)
+        #expect(try self.included() == Set(ids))
+    }
+
+    @Test func aReplacementOfTheListNamesTheRulesThatStay() throws {
+        try self.apply(Self.ids(3))
+        let answer = try self.admin.run("segment add beta ana --only --yes")
+        #expect(answer["warnings"].description.contains("the rules of segment beta can still"))
+    }
+
+    @Test(.fullSize) func twoEditsDoNotPassTheLimitTogether() throws {
+        try self.apply(Self.ids(99_999), "")
+        let id = try self.admin.run("segment add beta ana --at 1h")["id"]
+        try self.admin.run("segment add beta eva")
+        self.admin.cluster.skip(.seconds(3_601))
+        #expect(try self.admin.changeSet(id)["change_set"]["state"] == "failed")
+        #expect(try self.included().count == 100_000)
+    }
+
     @Test(.fullSize) func pruningAndShorteningLeaveNoParts() throws {
         try self.apply(Self.ids(17_000))
         try self.apply(Self.ids(3))

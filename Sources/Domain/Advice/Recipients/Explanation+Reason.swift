@@ -138,6 +138,8 @@ private struct CheckedRule {
     private let clauses: [Clause]
     /// The context's value for the last clause.
     private let value: Value
+    /// Whether that clause or its segment lists the value in another letter case.
+    private var isMisspelled = false
 
     init?(_ step: Explanation.Step) {
         guard step.name == "rule" else { return nil }
@@ -145,6 +147,9 @@ private struct CheckedRule {
         self.clauses = step.checkedClauses
         let last = step.inputs.last { $0.name.hasPrefix("clause ") }?.value ?? .null
         (self.isMet, self.value) = (last["cause"] == .null, last["value"])
+        if case .string(let cause) = last["cause"] {
+            self.isMisspelled = cause.contains(Explanation.caseDiffers)
+        }
     }
 
     /// Whether it only says of which users the rollout is a percentage.
@@ -168,9 +173,15 @@ private struct CheckedRule {
         if self.isMet { clause.isNegated.toggle() }
         let condition = Phrase.condition([clause])
         let need: Phrase = isGenerated ? .rolloutNeeds(condition) : .ruleNeeds(rule, condition)
-        guard clause.comparison != .segment else { return need }
-        return self.value == .null
-            ? .contextLacks(need, clause.attribute) : .contextHas(need, self.value.excerpt)
+        let cause: Phrase =
+            if clause.comparison == .segment {
+                need
+            } else if self.value == .null {
+                .contextLacks(need, clause.attribute)
+            } else {
+                .contextHas(need, self.value.excerpt)
+            }
+        return self.isMisspelled ? .caseMatters(cause) : cause
     }
 }
 

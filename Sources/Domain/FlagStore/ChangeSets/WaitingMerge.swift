@@ -212,6 +212,7 @@ struct WaitingMerge: Sendable {
         var mine = base.applying(parts)
         // Each ID has one part, so the parts that nobody has edited cost nothing.
         let isExcerpt = [base, theirs, mine].allSatisfy(\.isDivided)
+        let count = theirs.includedCount
         if isExcerpt {
             let keys = Set(edited)
             (base, theirs, mine) = (
@@ -230,7 +231,9 @@ struct WaitingMerge: Sendable {
             theirs: other,
             base: base.whole ?? SegmentDefinition(key: own.key, attribute: own.attribute)
         )
-        guard merge.overlap == .none, let root = theirs[object.subject]?.definition,
+        let added = merge.merged.included.count - other.included.count
+        guard merge.overlap == .none, added <= 0 || count + added <= FlagsLimits.listedEntriesMax,
+            let root = theirs[object.subject]?.definition,
             let new = try? merge.merged.changes(in: place, isExcerpt: isExcerpt, { theirs[$0] })
         else { return nil }
         return (new.isEmpty ? [.putSegment(place, root)] : new.map(\.command)).map {

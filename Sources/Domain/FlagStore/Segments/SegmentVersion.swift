@@ -18,6 +18,9 @@ struct SegmentVersion: Sendable {
     /// `nil` if there is no such segment.
     var whole: SegmentDefinition? { self[self.key]?.definition.joined { self[$0] } }
 
+    /// The number of its included entries, in all parts.
+    var includedCount: Int { self.stored.values.reduce(0) { $0 + $1.definition.included.count } }
+
     /// Whether its parts have all its included entries.
     var isDivided: Bool {
         guard let root = self[self.key]?.definition else { return false }

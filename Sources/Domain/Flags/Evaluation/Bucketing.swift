@@ -91,7 +91,7 @@ extension Value {
     /// The text of a unit; `nil` for other values.
     ///
     /// Strings and whole numbers are units; anything else would differ from one language to the next.
-    var unitText: String? {
+    package var unitText: String? {
         switch self {
         case .string(let text): text.isEmpty ? nil : text
         case .number(let number): Bucketing.whole(number).map { String($0) }

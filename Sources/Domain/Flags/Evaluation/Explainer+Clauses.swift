@@ -62,7 +62,7 @@ extension Explainer {
             else { return false }
             return other != text && other.lowercased() == lowercased
         }
-        return hasOtherCase ? "letter case differs" : nil
+        return hasOtherCase ? Explanation.caseDiffers : nil
     }
 
     /// Why a context is not in a segment.
@@ -136,4 +136,9 @@ extension Explainer {
         case .object: "an object"
         }
     }
+}
+
+extension Explanation {
+    /// The words of a cause if a list has the value in another letter case.
+    package static let caseDiffers = "letter case differs"
 }

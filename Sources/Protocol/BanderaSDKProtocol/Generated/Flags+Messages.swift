@@ -465,7 +465,7 @@ extension SegmentDefinition: WireStruct {
             name: try raw.name.text("name"),
             description: try raw.description.text("description"),
             attribute: try raw.attribute.identifier("attribute"),
-            included: try readIdentifiers(raw.n_included, raw.included, max: 32768, "included"),
+            included: try readIdentifiers(raw.n_included, raw.included, max: 100000, "included"),
             excluded: try readIdentifiers(raw.n_excluded, raw.excluded, max: 32768, "excluded"),
             rules: try readMessages(raw.n_rules, raw.rules, max: ListMax.segmentRule, "rules")
         )

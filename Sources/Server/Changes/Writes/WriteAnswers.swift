@@ -163,6 +163,10 @@ extension WriteResponse {
         self.init(revision: set.state == ChangeSet.State.proposed.rawValue ? set.id : set.revision)
         (self.warnings, self.effects) = (set.warnings, set.effects)
         (self.rights, self.approvals) = (set.rights, set.approvals)
+        guard set.state == ChangeResponse.planned else { return }
+        self.previews = set.changes.map {
+            WritePreview(kind: $0.kind, subject: $0.subject, before: $0.before, after: $0.after)
+        }
     }
 }
 

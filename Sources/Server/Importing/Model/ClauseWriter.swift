@@ -115,6 +115,11 @@ struct ClauseWriter {
         exceptions: [Phrase]
     ) throws -> Clause {
         if self.segments[definition.key] == nil {
+            var (definition, exceptions) = (definition, exceptions)
+            if (try? definition.divided()) == nil, let exception = definition.listUnitsOfRules() {
+                exceptions.append(exception)
+                self.exceptions.append(exception)
+            }
             do throws(FlagsError) {
                 _ = try definition.divided()
                 try definition.checkPatterns()
@@ -142,6 +147,31 @@ struct ClauseWriter {
             values.joined(separator: ", ") + (clause.values.count > values.count ? ", …" : "")
         return [clause.attribute, clause.isNegated ? "not" : "", clause.comparison.rawValue, list]
             .filter { !$0.isEmpty }.joined(separator: " ")
+    }
+}
+
+extension SegmentDefinition {
+    /// Moves the IDs that its rules list to `included`, which has room for more.
+    ///
+    /// - Returns: the contexts that then match too; `nil` if there are none.
+    fileprivate mutating func listUnitsOfRules() -> Phrase? {
+        let isList = { (rule: [Clause]) in
+            rule.count == 1 && rule[0].comparison == .isIn && !rule[0].isNegated
+                && !rule[0].ignoresCase && rule[0].values.allSatisfy { $0.unitText != nil }
+        }
+        guard self.included.isEmpty, self.excluded.isEmpty,
+            let name = self.rules.filter(isList).max(by: { $0[0].values.count < $1[0].values.count }
+            )?[0].attribute
+        else { return nil }
+        let isMoved = { (rule: [Clause]) in isList(rule) && rule[0].attribute == name }
+        let clauses = self.rules.filter(isMoved).joined()
+        self.attribute = name == Flag.targetingKeyName ? "" : name
+        self.included = clauses.flatMap(\.values).compactMap(\.unitText)
+        self.rules.removeAll(where: isMoved)
+        // A list takes a number for its digits.
+        let isExact =
+            clauses.allSatisfy(\.isLenient) || !self.included.contains { Int64($0) != nil }
+        return isExact ? nil : .exceptOtherTypeOfID(name)
     }
 }
 

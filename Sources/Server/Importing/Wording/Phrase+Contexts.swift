@@ -163,6 +163,11 @@ extension Phrase {
         es:
             "los contextos cuyo {0} falta o no es un número, si tu SDK lo convierte, como los de JavaScript y de Python antes de la versión 4"
     )
+    static let exceptOtherTypeOfID = Phrase(
+        en: "contexts whose {0} is a listed number as a string, or a listed string as a number",
+        es:
+            "los contextos cuyo {0} es un número de la lista como cadena, o una cadena de la lista como número"
+    )
     static let exceptTypedUnit = Phrase(
         en: "contexts whose {0} is empty or not a string, which hash 3 places differently",
         es:
