@@ -12,12 +12,15 @@ package struct FlagMerge {
     package static let fields = Self.recipientFields.union([.tags, .variations, .prerequisites])
     private static let groupFields = Flag.audienceFields.union([.rollout, .rules])
 
-    /// Means nothing after a conflict.
+    /// Means nothing after a conflict, unless it `hasBothEdits`.
     package private(set) var merged: FlagDefinition
     /// The fields in which both changed one element to different values, or that cannot be merged.
     package private(set) var conflicts: FieldSet<Flag.Field> = []
     /// The fields in which both made one edit.
     package private(set) var repetitions: FieldSet<Flag.Field> = []
+
+    /// Whether the edits conflict only by naming the same users, so that `merged` has the elements of both.
+    package private(set) var hasBothEdits = false
 
     private let mine: Flag
     private let theirs: Flag
@@ -53,9 +56,7 @@ package struct FlagMerge {
         // A list that is a rule in one version has no field of its own.
         let hasMovedLists =
             !changed.isEmpty && !own.isDisjoint(with: Self.recipientFields)
-            && [self.mine, theirs, self.base].contains {
-                $0.targeting.rules.contains(where: \.isMovedList)
-            }
+            && [self.mine, theirs, self.base].contains(where: \.hasMovedLists)
         if areRelated || hasMovedLists
             || [.targets, .rules].contains(where: { own.contains($0) && other.contains($0) })
             || theirs.with(self.merged).passesStop(of: theirs, since: self.base)
@@ -70,8 +71,11 @@ package struct FlagMerge {
         {
             self.conflicts.insert(.enabled)
         }
-        if self.conflicts.isEmpty, (try? self.merged.validatedInAnyStatus()) == nil {
-            self.conflicts = other
+        if self.conflicts.isEmpty || self.hasBothEdits,
+            (try? self.merged.validatedInAnyStatus()) == nil
+        {
+            self.conflicts = self.conflicts.isEmpty ? other : self.conflicts
+            self.hasBothEdits = false
         }
     }
 
@@ -144,7 +148,10 @@ package struct FlagMerge {
             ])
         }
         var flag = self.theirs.with(self.merged)
-        self.note(serves && !locks ? merge.apply(to: &flag) : .conflict, in: changed)
+        let isMerged = serves && !locks && merge.apply(to: &flag)
+        let overlap = isMerged ? merge.overlap : .conflict
+        self.hasBothEdits = isMerged && overlap == .conflict && self.conflicts.isEmpty
+        self.note(overlap, in: changed)
         self.merged = flag.definition
     }
 

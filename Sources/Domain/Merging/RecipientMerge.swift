@@ -10,12 +10,15 @@ struct RecipientMerge {
     }
 
     private let rows: RowMerge
+    /// Their version in the form that it was stored in.
+    private let stored: FlagDefinition
     /// Whether an audience only limits the flag, and stands for no group.
     let hasPlainAudience: Bool
 
     /// - Parameter addsGroups: as in `FlagMerge`.
     init(mine: Flag, theirs: Flag, base: Flag, addsGroups: Bool) {
         var flags = [mine, theirs, base]
+        self.stored = theirs.definition
         self.hasPlainAudience = !addsGroups && !flags.contains(where: \.hasGroupRules)
         if !self.hasPlainAudience, !theirs.isControlled, let aligned = Self.aligned(flags) {
             flags = aligned
@@ -50,10 +53,10 @@ struct RecipientMerge {
     private var theirs: FlagGroups { self.rows.theirs.ranking.groups }
     private var base: FlagGroups { self.rows.base.ranking.groups }
 
-    /// Gives a flag the merged fields, and says how the edits met; it has both sides' locks and plain audience already.
-    func apply(to flag: inout Flag) -> EditOverlap {
+    /// Gives a flag the merged fields, and returns whether it could; it has both sides' locks and plain audience already.
+    func apply(to flag: inout Flag) -> Bool {
         guard [self.mine, self.theirs, self.base].allSatisfy(\.isExact), var groups = self.groups
-        else { return .conflict }
+        else { return false }
         if self.mine.fallbacks != self.base.fallbacks { groups.fallbacks = self.mine.fallbacks }
         var bare = flag
         if self.hasPlainAudience {
@@ -62,15 +65,22 @@ struct RecipientMerge {
             bare.audience = groups.flag.audience
         }
         groups.flag = bare
-        guard let rows = self.rows.rows(in: groups) else { return .conflict }
+        guard let rows = self.rows.rows(in: groups) else { return false }
         var ranking = FlagRanking(rows, before: groups)
         ranking.moveOverridesBehindWiderStops()
         // The audience of a release stays, so a list that it would limit fails the check of the order.
         let isReleased = flag.release != nil
         flag = ranking.stored { if !isReleased { $0.openAudience { $0.clauses = $1 } } }
         let result = RankedElements(flag)
+        // An edit that they have made already must not change the form of the flag.
+        let changes = flag.definition.changes(since: self.rows.theirs.ranking.flag.definition)
+        if changes.isDisjoint(with: FlagMerge.recipientFields) {
+            for field in FlagMerge.recipientFields.inOrder {
+                flag.definition.take(field, from: self.stored)
+            }
+        }
         return result.ranking.groups.isExact && result.keepsOrder(of: rows)
-            && self.keepsOverlaps(in: result.ranking.groups) ? self.overlap : .conflict
+            && self.keepsOverlaps(in: result.ranking.groups)
     }
 
     /// Whether a result's rules yield to the groups that an edit has put above them; one that has become a rule has no overlap.

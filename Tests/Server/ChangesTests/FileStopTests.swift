@@ -186,6 +186,18 @@ struct FileStopTests {
         #expect(try self.served("--user ana", "--user eva") == [true, true])
     }
 
+    @Test(arguments: ["", "--source git"]) func aRuleOfABlocklistStays(options: String) throws {
+        let file = """
+            segments: [{key: blocked, included: [ana]}]
+            flags: [{key: pay, enabled: true, status: active, rollout_percentage: 100, rules: ['segment blocked -> off']}]
+            """
+        let apply = { try self.admin.command("apply -f - \(options) -o json", input: file).json }
+        _ = try apply()
+        try self.admin.run("segment put blocked --include ana --rule role=GUEST")
+        #expect(try apply()["drift"].each("fields") == [["rules"]])
+        #expect(try self.served("--user u --role GUEST", "--user u") == [false, true])
+    }
+
     @Test(arguments: [(3, "add"), (17_000, "add"), (16_384, "add"), (16_385, "remove")])
     func aFileEditsTheFirstIDsOfABlocklist(size: Int, edit: String) throws {
         let ids = (0..<size).map { "u\($0)" }

@@ -68,6 +68,26 @@ struct LaterGainTests {
         #expect((answer.output + answer.error).contains("all users get flag cart"))
     }
 
+    @Test(arguments: [false, true])
+    func aScheduleNamesItsGainsIfAnEarlierProposalIsNotApproved(isEnabledLast: Bool) throws {
+        let team = try ReleaseTeam()
+        if isEnabledLast { try team.ana.run("flag disable pay") }
+        let id = try team.ana.run("flag pause pay --propose --at 1h")["id"]
+        var warnings = try team.warnings("flag rollout pay 100 --at 2h")
+        if isEnabledLast { warnings = try team.warnings("flag enable pay") }
+        #expect(warnings.contains("without a timely approval of \(id), all users get flag pay"))
+    }
+
+    @Test func theChangeThatStopsAScheduleNamesTheGainsOfALaterOne() throws {
+        let team = try ReleaseTeam()
+        try team.admin.createFlag("other", ["rollout_percentage": 10])
+        let file =
+            "flags: [{key: pay, enabled: false, status: active}, {key: other, enabled: true, status: active, rollout_percentage: 20}]"
+        try team.ana.command("apply -f - --at 1h", input: file)
+        try team.ana.run("flag rollout pay 100 --at 2h")
+        #expect(try team.warnings("flag rollout other 50").contains("all users get flag pay"))
+    }
+
     @Test func theStepsOfOnePlanGetNoWarning() throws {
         let team = try self.team()
         for command in [

@@ -253,6 +253,47 @@ struct SourceElementTests {
         #expect(try self.admin.flag("pay")["target_plans"] == ["B"])
     }
 
+    @discardableResult
+    private func commit(plans: String, _ options: String = "--source git") throws -> JSON {
+        let file = """
+            ignore: [state]
+            flags: [{key: pay, enabled: true, status: active, rollout_percentage: 50, target_plans: [\(plans)]}]
+            """
+        return try self.git.command("apply -f - \(options) -o json", input: file).json
+    }
+
+    @Test func theFilesEndAnAudienceThatIsAlsoAPilot() throws {
+        try self.commit(plans: "A, B")
+        try self.admin.run("flag on pay --plan B")
+        try self.admin.run("undo --at 1h --yes")
+        try self.commit(plans: "B")
+        try self.commit(plans: "")
+        let users = (0..<20).map { "u\($0)" }
+        #expect(try users.allSatisfy { try self.served("\($0) --plan B") == [true] })
+        #expect(try Set(users.flatMap { try self.served("\($0) --plan C") }) == [false, true])
+    }
+
+    @Test(arguments: ["A, B", ""]) func theFilesEditTheAudienceOfAnExperimentWithAPilot(
+        plans: String
+    ) throws {
+        try self.commit(plans: "A")
+        try self.admin.run("experiment start pay --goal conversion")
+        try self.admin.run("flag on pay --role QA")
+        try self.commit(plans: plans)
+        let users = (0..<20).map { "u\($0)" }
+        #expect(try users.contains { try self.served("\($0) --plan B") == [true] })
+        #expect(try users.contains { try self.served("\($0) --plan C") == [true] } == plans.isEmpty)
+        #expect(try users.allSatisfy { try self.served("\($0) --plan C --role QA") == [true] })
+    }
+
+    @Test func aScheduledEndOfAnAudienceBeforeGroupsDoesNotComeEarly() throws {
+        try self.commit(plans: "")
+        try self.admin.run("flag on pay 70% --plan A")
+        try self.commit(plans: "A, B", "")
+        try self.commit(plans: "", "--at 2d")
+        #expect(try self.commit(plans: "", "")["state"] == "unchanged")
+    }
+
     @Test(arguments: 1...3) func eachIDIsAsItsLastEditLeftIt(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         let ids = (0..<8).map { "u\($0)" }

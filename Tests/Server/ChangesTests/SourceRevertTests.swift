@@ -42,6 +42,26 @@ struct SourceRevertTests {
         #expect(try self.admin.flag("a")["rollout_percentage"] == 0)
     }
 
+    @Test(arguments: [[80, 100], [100, 100], [60, 80, 80, 100]])
+    func theRevertOfSchedulesThatBuildOnEachOtherWritesNothing(steps: [Int]) throws {
+        for (index, percent) in steps.enumerated() {
+            try self.apply(percent, "--source git --at \(index + 1)h")
+        }
+        try self.admin.run("flag rollout a 0")
+        try self.apply(steps.last)
+        #expect(try self.apply(50)["state"] == "unchanged")
+        #expect(try self.admin.flag("a")["rollout_percentage"] == 0)
+    }
+
+    @Test(arguments: [50, 80]) func aRevertBetweenTwoSchedulesKnowsTheOneThatRan(to: Int) throws {
+        try self.apply(80, "--source git --at 1h")
+        try self.apply(100, "--source git --at 3h")
+        self.admin.cluster.skip(.seconds(7_200))
+        try self.admin.run("flag rollout a 5")
+        try self.apply(to)
+        #expect(try self.admin.flag("a")["rollout_percentage"] == (to == 50 ? 50 : 5))
+    }
+
     @Test func aFlagThatWasDisabledEarlyStaysOff() throws {
         try self.apply(50, "--source git --at 1h", enabled: false)
         try self.admin.run("flag disable a")

@@ -29,7 +29,7 @@ extension FlagStore {
         let results = self.scheduledImpacts(about: related, in: organization, for: reader)
         guard !results.isEmpty else { return [] }
         let earlier = before.scheduledImpacts(about: related, in: organization, for: reader)
-        return results.filter { !blocked.contains($0.set.id) }.flatMap {
+        let warnings = results.filter { !blocked.contains($0.set.id) }.flatMap {
             set,
             impacts,
             raised -> [Phrase] in
@@ -49,18 +49,48 @@ extension FlagStore {
             }
             return texts.map { .afterEarlierSchedules($0) }
         }
+        // A proposal for an earlier time can stay unapproved, and then holds nobody back.
+        let open = Set(results.dropLast().filter { $0.set.state == .proposed }.map(\.set.id))
+            .filter { $0 <= before.applied }
+        guard !open.isEmpty else { return warnings }
+        let (alone, known) = (
+            self.scheduledImpacts(about: related, in: organization, for: reader, without: open),
+            results + earlier
+                + before.scheduledImpacts(
+                    about: related,
+                    in: organization,
+                    for: reader,
+                    without: open
+                )
+        )
+        return warnings
+            + alone.filter { !blocked.contains($0.set.id) }.flatMap { set, impacts, _ in
+                let isNew = set.id > before.applied
+                let told =
+                    known.filter { $0.set.id == set.id }.flatMap(\.impacts)
+                    + (isNew ? planned.impacts + planned.eventualGains : [])
+                return impacts.filter { $0.gain != .nobody }.texts(beyond: told).map { text in
+                    let result = Phrase.withoutProposals(
+                        open.sorted().map(\.description).joined(separator: ", "),
+                        text
+                    )
+                    return isNew ? result : .laterResult(set.name(show: show), result)
+                }
+            }
     }
 
     /// The first schedules that change or use some objects, each with its impacts after those before it, and the groups that it raises.
     private func scheduledImpacts(
         about objects: Set<ChangedObject>,
         in organization: String,
-        for reader: Authority
+        for reader: Authority,
+        without skipped: Set<Revision> = []
     ) -> [(set: ChangeSet, impacts: [FlagImpact], raised: [Phrase])] {
         var outlook = Outlook(self)
         return self.schedules(of: organization, about: objects).prefix(Self.comparedSchedulesMax)
             .compactMap { id in
-                guard let stored = self.changeSet(id, of: organization), let at = stored.set.at,
+                guard !skipped.contains(id), let stored = self.changeSet(id, of: organization),
+                    let at = stored.set.at,
                     stored.set.count <= ChangeSetLimits.forecastPartsMax
                 else { return nil }
                 let parts = Array(
@@ -134,6 +164,10 @@ extension Phrase {
     fileprivate static let laterResult = Phrase(
         en: "this changes the result of {0}: {1}",
         es: "esto cambia el resultado de {0}: {1}"
+    )
+    fileprivate static let withoutProposals = Phrase(
+        en: "without a timely approval of {0}, {1}",
+        es: "sin la aprobación a tiempo de {0}, {1}"
     )
     fileprivate static let afterEarlierSchedules = Phrase(
         en: "together with earlier schedules: {0}",

@@ -47,7 +47,7 @@ extension FlagGroups {
     }
 
     /// The lists that the steps of a release replace: those of the main group, or else those of the flag's audience.
-    var rolloutAudience: Audience {
+    package var rolloutAudience: Audience {
         get {
             var audience = self.main.condition.audienceAndRest.audience
             for (_, list) in Audience.fields where !self.flag.audience[keyPath: list].isEmpty {
@@ -94,8 +94,7 @@ extension FlagGroups {
         let isByRegion = plan.steps.contains { $0.regions.contains { $0 != ReleasePlan.everybody } }
         let rank = { (group: UserGroup) in
             let hasRegions = group.condition.contains { $0.listedField == "region" }
-            let isInside = level.contains { $0.covers(group) && !group.covers($0) }
-            return [isInside, hasRegions != isByRegion].map { $0 ? "1" : "0" }
+            return [group.isInside(level), hasRegions != isByRegion].map { $0 ? "1" : "0" }
                 + group.condition.map(\.attribute).sorted()
                 + group.condition.flatMap(\.values).map(\.json).sorted()
         }

@@ -174,7 +174,7 @@ extension [Clause] {
 
 extension Set<String> {
     /// Adds the ID of a rule and returns it, with a number before it if it is taken.
-    mutating func claim(_ id: String) -> String {
+    package mutating func claim(_ id: String) -> String {
         var (unique, number) = (id, 1)
         while !self.insert(unique).inserted {
             number += 1

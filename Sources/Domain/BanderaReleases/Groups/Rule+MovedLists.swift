@@ -54,6 +54,28 @@ extension Flag {
         return (self.targeting.overrides + moved).sorted { $0.precedes($1) }
     }
 
+    /// Whether rules store some of its targets or overrides.
+    package var hasMovedLists: Bool { self.targeting.rules.contains(where: \.isMovedList) }
+
+    /// The flag with such lists back in their own fields, for comparisons: there they pass the exceptions.
+    package func withListsInPlace() -> Flag {
+        var flag = self
+        flag.targeting.overrides = self.allOverrides
+        for rule in self.targeting.rules where rule.movedFrom == .targets {
+            guard let list = rule.movedList else { continue }
+            let same = flag.targeting.targets.firstIndex {
+                $0.field == list.field && $0.variation == list.variation
+            }
+            if let same {
+                flag.targeting.targets[same].values += list.values
+            } else {
+                flag.targeting.targets.append(list)
+            }
+        }
+        flag.removeFromMovedLists { _, _, _ in true }
+        return flag
+    }
+
     /// Removes overrides that are stored as rules.
     package mutating func removeMovedOverrides(where isRemoved: (Override) -> Bool) {
         self.removeFromMovedLists { list, origin, id in
@@ -65,7 +87,7 @@ extension Flag {
     package mutating func removeFromMovedLists(
         where isRemoved: (_ list: Target, _ origin: Field, _ id: String) -> Bool
     ) {
-        guard self.targeting.rules.contains(where: \.isMovedList) else { return }
+        guard self.hasMovedLists else { return }
         let rules = FlagGroups(self).ownRules.compactMap { rule -> Rule? in
             guard let list = rule.movedList, let origin = rule.movedFrom else { return rule }
             var rest = rule
@@ -79,7 +101,8 @@ extension Flag {
 }
 
 extension Target {
-    fileprivate func override(for id: String) -> Override? {
+    /// The override for one of its IDs; `nil` if its attribute is no level.
+    package func override(for id: String) -> Override? {
         OverrideLevel.allCases.first { $0.attribute == self.field }.map {
             Override(level: $0, subject: id, variation: self.variation)
         }

@@ -15,6 +15,11 @@ package struct UserGroup: Hashable, Sendable {
         self.share >= other.share && other.condition.implies(self.condition)
     }
 
+    /// Whether one of some groups includes all its users, and more.
+    package func isInside(_ groups: [UserGroup]) -> Bool {
+        groups.contains { $0.covers(self) && !self.covers($0) }
+    }
+
     /// Both groups as one; `nil` unless they have one share, and differ in one list.
     package func joined(with other: UserGroup) -> UserGroup? {
         let own = self.condition.indices.filter { !other.condition.contains(self.condition[$0]) }

@@ -144,7 +144,7 @@ package struct FormMerge {
             .base(
                 of: sides[keepsMine == false ? 1 : 0],
                 sides[keepsMine == false ? 0 : 1],
-                in: flag
+                elsewhere: flag?.items(standingFor: field.name) ?? []
             )
         return isContested && keepsMine == nil ? nil : list
     }

@@ -43,7 +43,7 @@ struct FileComparison: Sendable {
                 let kept = FieldSet(left.keys.compactMap(ObjectFields.field))
                 let lists =
                     merged[object] == nil
-                    ? protected.amend(&flag, of: object, kept: kept)
+                    ? protected.amend(&flag, of: object, kept: kept, ignored: step.ignored)
                     : protected.amend(merged: &flag, of: object)
                 return FileDrift.list([object: lists], of: all.owner)
             } amendSegment: { step, segment in

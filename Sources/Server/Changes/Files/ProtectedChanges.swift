@@ -5,6 +5,7 @@ internal import Declarative
 internal import FlagStore
 internal import Flags
 internal import Ledger
+internal import Merging
 internal import Service
 
 /// Finds the differences of files that would end an "off", reverse a rollback or an undo, or make a scheduled change early.
@@ -53,6 +54,7 @@ struct ProtectedChanges: Sendable {
                     to: try? FlagDefinition(document: change.after),
                     mustStay: mustStay
                 )
+                search.begin(at: flag.flag)
             } else if object.kind == .segment {
                 self.segments[object] = SegmentStopSearch(
                     of: object.subject,
@@ -170,6 +172,8 @@ private struct Search {
     /// Whether the file changes rules that store groups.
     var replacesGroups = false
     var stops: StopSearch?
+    /// The members of a flag before the rows so far, and the form in which they are compared.
+    var history: (members: [String: Value], form: FileForm)?
     /// The schedules of other lists than the file's, by the name and the JSON of each.
     var scheduled: [[String]: Revision] = [:]
     /// The fields whose last change was a rollback or an undo, with its revision.
@@ -178,6 +182,17 @@ private struct Search {
 
     var isOpen: Bool {
         !self.open.isEmpty || self.stops?.isOpen == true
+    }
+
+    /// Compares a flag and its history in the form of a file.
+    mutating func begin(at flag: Flag) {
+        let form = FileForm(of: self.wanted)
+        self.history = (flag.document.fields, form)
+        guard self.replacesGroups else { return }
+        let differing = ObjectFields(form.arranging(flag).definition.document).differing(
+            from: self.wanted
+        )
+        self.open.formUnion(differing.intersection(ObjectFields.audienceNames))
     }
 
     /// Protects the fields that a scheduled command gives the file's value.
@@ -201,8 +216,8 @@ private struct Search {
     mutating func take(_ row: ObjectRow) {
         self.stops?.take(row)
         guard !self.open.isEmpty else { return }
-        let before = ObjectFields(row.before)
-        for name in before.differing(from: ObjectFields(row.after)).intersection(self.open) {
+        let (before, after) = self.versions(in: row)
+        for name in before.differing(from: after).intersection(self.open) {
             // Leaving the archive is recorded as a rollback too.
             let takesBack =
                 row.source == UndoRequest.source
@@ -217,6 +232,28 @@ private struct Search {
                 self.decide(name, self.isArchived && isByHand ? .archived : nil)
             }
         }
+    }
+
+    /// The fields that a row changes, in the form of the file.
+    private mutating func versions(in row: ObjectRow) -> (ObjectFields, ObjectFields) {
+        guard let (later, form) = self.history else {
+            return (ObjectFields(row.before), ObjectFields(row.after))
+        }
+        let earlier = later.merging(row.before.fields) { $1 }
+        self.history?.members = earlier
+        let hasRules = [earlier, later].contains { $0[Self.rules]?.arrayItems?.isEmpty == false }
+        let documents = zip([row.before, row.after], [earlier, later]).map { document, members in
+            guard hasRules, document != .null, let flag = try? Flag(members: members) else {
+                return document
+            }
+            let arranged = form.arranging(flag).document
+            var fields = document.fields
+            for field in FlagMerge.recipientFields.inOrder {
+                fields[field.rawValue] = arranged[field.rawValue]
+            }
+            return .object(of: fields)
+        }
+        return (ObjectFields(documents[0]), ObjectFields(documents[1]))
     }
 
     private mutating func decide(_ name: String, _ cause: DriftCause?) {
@@ -236,8 +273,9 @@ extension FlagStore {
         let (old, new) = (present.rolloutAudience, flag.rolloutAudience)
         let stated = { (list: KeyPath<Audience, [String]>) in
             let ids = new[keyPath: list]
-            return ids.isEmpty || ids == old[keyPath: list] && flag.audience[keyPath: list].isEmpty
-                ? nil : ids
+            // A list that only moves to the rules has not changed.
+            let isSame = ids == old[keyPath: list]
+            return isSame && flag.audience[keyPath: list].isEmpty ? nil : ids
         }
         (patch.plans, patch.roles) = (stated(\.plans), stated(\.roles))
         (patch.companies, patch.regions) = (stated(\.companies), stated(\.regions))

@@ -52,7 +52,7 @@ struct Protection: Sendable {
         return rest
     }
 
-    /// Gives a segment the IDs that keep a flag from somebody, and returns the causes of those that it lacked.
+    /// Gives a segment the IDs and rules that keep a flag from somebody, and returns the causes of those that it lacked.
     func amend(_ segment: inout SegmentDefinition, in environment: String) -> [String: DriftCause] {
         guard !self.segments.isEmpty else { return [:] }
         let searches = ([segment.key] + segment.partKeys).compactMap {
@@ -64,15 +64,24 @@ struct Protection: Sendable {
 
     /// Gives a flag the stops of its lists, ahead of the file's new rows, and returns the causes of those that it lacked.
     ///
-    /// - Parameter kept: the fields that it has from the cluster, and not from the file.
+    /// - Parameters:
+    ///   - kept: the fields that it has from the cluster because they are drift.
+    ///   - ignored: those that the file leaves to others.
     func amend(
         _ flag: inout FlagDefinition,
         of object: ChangedObject,
-        kept: FieldSet<Flag.Field>
+        kept: FieldSet<Flag.Field>,
+        ignored: FieldSet<Flag.Field>
     ) -> [String: DriftCause] {
         guard let search = self.stops[object] else { return [:] }
         let given = Flag(unstored: flag).stops
-        flag.keep(Set(search.found.keys), of: search.present, against: search.other, kept: kept)
+        flag.keep(
+            Set(search.found.keys),
+            of: search.present,
+            against: search.other,
+            kept: kept,
+            ignored: ignored
+        )
         var causes = search.causes { $0.isInList && given[$0] == nil }
         // A schedule of the same files has these stops too.
         let result = ObjectFields(flag.document)

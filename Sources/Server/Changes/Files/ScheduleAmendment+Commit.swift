@@ -38,6 +38,10 @@ extension ScheduleAmendment {
                 }
                 warnings.append(Phrase.replacesSchedule(set.answer.id, self.set.id).english)
                 warnings += set.answer.warnings.filter { !warnings.contains($0) }
+                // It can reach users whom the overruled values would have kept out.
+                warnings += set.answer.effects.filter { $0.kind == "gain" }.map {
+                    Phrase.replacementGives(set.answer.id, $0.message).english
+                }
                 return set.answer.id
             case .failure(let refusal):
                 warnings.removeAll { $0 == self.warning.english }

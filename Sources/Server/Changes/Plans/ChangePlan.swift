@@ -279,7 +279,11 @@ extension ChangePlan {
         let show = { context.scheduledTime($0, of: organization) }
         self.conflicts += others.warnings(about: intended, in: organization, to: reader, show: show)
         guard !isUrgent else { return }
-        let ended = asked.compactMap { others.changeSet(endedBy: $0.command) }.flatMap {
+        // A schedule that no longer runs can have kept the users of a later one from a flag.
+        let stopped = others.schedules(of: organization).filter {
+            next.changeSet($0.set.id, of: organization)?.set.conflict != nil
+        }
+        let ended = (asked.compactMap { others.changeSet(endedBy: $0.command) } + stopped).flatMap {
             $0.parts.prefix(ChangeImpact.flagsMax)
         }
         let objects =

@@ -5,15 +5,6 @@ internal import Merging
 
 /// The exceptions of the switch among the rows of a flag.
 extension RankedRow {
-    /// Whether it is a rule without a name that turns the flag off for a group.
-    private var stopsGroup: Bool {
-        guard self.isStop, let rule = self.own?.rule else { return false }
-        return !rule.clauses.isEmpty && !rule.isNamed
-    }
-
-    /// Whether it is a rule without a name that turns the flag off for a group, and yields to no other.
-    var isException: Bool { self.stopsGroup && self.own?.yieldsTo.isEmpty == true }
-
     /// Whether it is a rule that turns the flag off, and that a person has named.
     var isNamedStop: Bool {
         guard self.isStop, !self.isMoved, let rule = self.own?.rule else { return false }

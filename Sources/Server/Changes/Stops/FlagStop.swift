@@ -95,12 +95,15 @@ extension Flag {
 extension FlagDefinition {
     /// Gives its lists some stops of the present flag, and puts the rows that another flag brings behind all that it has.
     ///
-    /// - Parameter kept: the fields that it has from `present`, and not from `source`.
+    /// - Parameters:
+    ///   - kept: the fields that it has from `present`, and not from `source`.
+    ///   - ignored: the fields that `source` has from `present`.
     mutating func keep(
         _ staying: Set<FlagStop>,
         of present: Flag,
         against source: Flag,
-        kept: FieldSet<Flag.Field>
+        kept: FieldSet<Flag.Field>,
+        ignored: FieldSet<Flag.Field> = []
     ) {
         guard !staying.allSatisfy(\.isState) else { return }
         let ended = Set(present.stops.keys).subtracting(staying)
@@ -114,6 +117,10 @@ extension FlagDefinition {
         self = Flag(unstored: self).yielding(to: names, of: present).definition
         // A source that had edited such a list would have been merged with it.
         (merge.kept, merge.keepsMovedLists) = (kept, kept.contains(.rules))
+        for field in [Flag.Field.overrides, .targets] where ignored.contains(field) {
+            merge.kept.insert(field)
+        }
+        merge.freezesOverrides = ignored.contains(.overrides)
         _ = merge.apply(to: &self)
     }
 }

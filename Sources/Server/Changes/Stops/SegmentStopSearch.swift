@@ -3,19 +3,19 @@ internal import FlagStore
 internal import Flags
 internal import Ledger
 
-/// Finds who added the IDs of a stored segment that keep a flag from somebody, and that another version lacks.
+/// Finds who added the IDs and rules of a stored segment that keep a flag from somebody, and that another version lacks.
 struct SegmentStopSearch: Sendable {
     /// The key of the segment, if the stored one is a part of it.
     let wholeKey: String
-    /// By the name of their list: the IDs that must stay, and the last revision that added one.
-    private(set) var found: [String: (ids: [String], revision: Revision)] = [:]
+    /// By the name of their list: the entries that must stay, and the last revision that added one.
+    private(set) var found: [String: (entries: [Value], revision: Revision)] = [:]
     private let mustStay: @Sendable (ObjectRow) -> Bool
-    /// The IDs whose origin is not known yet.
-    private var open: [String: Set<String>] = [:]
+    /// The entries whose origin is not known yet.
+    private var open: [String: Set<Value>] = [:]
 
-    /// `nil` if the other version has all exclusions, and all IDs of a list for which a flag is off.
+    /// `nil` if the other version has all exclusions, and all members of a segment for which a flag is off.
     ///
-    /// - Parameter mustStay: whether the IDs that a change has added must stay.
+    /// - Parameter mustStay: whether the entries that a change has added must stay.
     init?(
         of key: String,
         in place: EnvironmentID,
@@ -27,8 +27,11 @@ struct SegmentStopSearch: Sendable {
         (self.wholeKey, self.mustStay) = (present.wholeKey, mustStay)
         // A part also ends when its list becomes short.
         guard version != .null || present.wholeKey != key else { return nil }
-        for (name, ids) in ["excluded": present.excluded, "included": present.included] {
-            let lacking = Set(ids).subtracting(Self.list(name, of: version))
+        let document = present.joined(with: []).document
+        for name in ["excluded", "included", "rules"] {
+            let lacking = Set(Self.list(name, of: document)).subtracting(
+                Self.list(name, of: version)
+            )
             guard !lacking.isEmpty,
                 name == "excluded" || store.hasStop(forSegment: self.wholeKey, in: place)
             else { continue }
@@ -41,37 +44,43 @@ struct SegmentStopSearch: Sendable {
 
     /// Takes the next older change of the whole segment.
     mutating func take(_ row: ObjectRow) {
-        for (name, ids) in self.open {
-            let added = ids.intersection(Self.list(name, of: row.after))
+        for (name, entries) in self.open {
+            let added = entries.intersection(Self.list(name, of: row.after))
                 .subtracting(Self.list(name, of: row.before))
             guard !added.isEmpty else { continue }
-            self.open[name] = added.count < ids.count ? ids.subtracting(added) : nil
-            // The first IDs of a segment are its definition.
+            self.open[name] = added.count < entries.count ? entries.subtracting(added) : nil
+            // The first entries of a segment are its definition.
             guard row.before != .null, self.mustStay(row) else { continue }
-            self.found[name, default: ([], row.revision)].ids += added.sorted()
+            self.found[name, default: ([], row.revision)].entries += Self.list(name, of: row.after)
+                .filter(added.contains)
         }
     }
 
-    private static func list(_ name: String, of document: Value) -> [String] {
-        (document[name].arrayItems ?? []).compactMap {
-            if case .string(let id) = $0 { id } else { nil }
-        }
+    fileprivate static func list(_ name: String, of document: Value) -> [Value] {
+        document[name].arrayItems ?? []
     }
 }
 
 extension SegmentDefinition {
-    /// Adds the IDs of some searches that it lacks, and returns the last revision for each of their lists.
+    /// Adds the entries of some searches that it lacks, and returns the last revision for each of their lists.
     mutating func keep(_ searches: [SegmentStopSearch]) -> [String: Revision] {
+        guard !searches.isEmpty else { return [:] }
         var revisions: [String: Revision] = [:]
-        for (name, list) in [("included", \Self.included), ("excluded", \.excluded)] {
-            let known = Set(self[keyPath: list])
-            for found in searches.compactMap({ $0.found[name] }) {
-                let lacking = found.ids.filter { !known.contains($0) }
+        let document = self.document
+        var fields = document.fields
+        for (name, all) in Dictionary(grouping: searches.flatMap(\.found), by: \.key) {
+            var list = SegmentStopSearch.list(name, of: document)
+            var known = Set(list)
+            for (_, found) in all {
+                let lacking = found.entries.filter { known.insert($0).inserted }
                 guard !lacking.isEmpty else { continue }
-                self[keyPath: list] += lacking
+                list += lacking
                 revisions[name] = max(found.revision, revisions[name] ?? .zero)
             }
+            fields[name] = .array(list)
         }
+        guard let result = try? SegmentDefinition(document: .object(of: fields)) else { return [:] }
+        self = result
         return revisions
     }
 }

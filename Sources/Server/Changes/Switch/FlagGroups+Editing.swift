@@ -232,13 +232,6 @@ extension Rule {
     }
 }
 
-extension UserGroup {
-    /// Whether one of some groups includes all its users, and more.
-    func isInside(_ groups: [UserGroup]) -> Bool {
-        groups.contains { $0.covers(self) && !self.covers($0) }
-    }
-}
-
 extension [Clause] {
     /// Whether it only lists plans, roles, companies and regions.
     var isAudience: Bool { self.audienceAndRest.rest.isEmpty }

@@ -64,7 +64,8 @@ extension DesiredState {
         for (index, item) in self.flags.enumerated() {
             guard let document = documents[item.object] else { continue }
             self.flags[index].definition = try FlagDefinition(document: document)
-            self.flags[index].ignored = []
+            (self.flags[index].ignored, self.flags[index].kept) = ([], [])
+            self.flags[index].isMerged = true
         }
     }
 }
@@ -98,7 +99,11 @@ extension DesiredState.PlacedFlag {
             self.definition.onVariation = complete.onVariation
             self.definition.offVariation = complete.offVariation
         }
-        self.ignored = self.ignored.union(FieldSet(names.compactMap { Flag.Field(rawValue: $0) }))
+        self.kept = FieldSet(names.compactMap { Flag.Field(rawValue: $0) })
+        // Ignored rules differ only where they store the file's lists.
+        if self.ignored.contains(.rules), self.kept.contains(.rules) {
+            self.kept = self.kept.union(Flag.listFields)
+        }
         let isKept = { (override: Override) in
             names.contains(ObjectFields.name(override.level, override.subject))
         }

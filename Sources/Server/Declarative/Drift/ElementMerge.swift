@@ -13,21 +13,20 @@ struct ElementMerge {
     /// - Parameters:
     ///   - flag: `nil` for a segment.
     ///   - digests: the lists that both have changed, as they were.
-    ///   - causes: the units that are not written.
+    ///   - kept: the units that are not written.
+    ///   - statesGroups: whether the files have groups in their rules, as an export can.
     init?(
         _ file: ObjectFields,
         into live: ObjectFields,
         of flag: Flag?,
         since digests: [String: ListDigest],
-        keeping causes: [String: DriftCause]
+        keeping kept: some Sequence<String>,
+        statesGroups: Bool
     ) {
         var (mine, base) = (file, live)
-        for (name, cause) in causes {
+        for name in kept {
             // The merge must see the exceptions of others as their edits, in whichever field they are.
-            let isTheirEdit =
-                cause == .unchanged
-                && ObjectFields.field(of: name).map(FlagMerge.recipientFields.contains) == true
-            if isTheirEdit {
+            if ObjectFields.field(of: name).map(FlagMerge.recipientFields.contains) == true {
                 base.values[name] = file[name]
             } else {
                 mine.values[name] = live[name]
@@ -38,20 +37,28 @@ struct ElementMerge {
             let (list, isContested) = digest.base(
                 of: file.lists[name] ?? [],
                 live.lists[name] ?? [],
-                in: flag
+                elsewhere: flag?.items(standingFor: name) ?? []
             )
             base.values[name] = Value.array(list).json
             if isContested { contested.append(name) }
         }
-        guard let document = try? Self.merged([mine, live, base], of: flag) else { return nil }
-        (self.document, self.contested) = (document, contested.sorted())
+        guard
+            let result = try? Self.merged([mine, live, base], of: flag, statesGroups: statesGroups)
+        else { return nil }
+        self.document = result.document
+        self.contested = (result.sharesUsers ? Array(digests.keys) : contested).sorted()
     }
 
-    private static func merged(_ versions: [ObjectFields], of flag: Flag?) throws -> Value? {
-        guard let flag else {
+    /// - Returns: the object, and whether it has elements of both sides for the same users.
+    private static func merged(
+        _ versions: [ObjectFields],
+        of flag: Flag?,
+        statesGroups: Bool
+    ) throws -> (document: Value, sharesUsers: Bool)? {
+        guard var flag else {
             let all = try versions.map { try SegmentDefinition(document: $0.document()) }
             let merge = SegmentMerge(mine: all[0], theirs: all[1], base: all[2])
-            return merge.overlap == .conflict ? nil : merge.merged.document
+            return merge.overlap == .conflict ? nil : (merge.merged.document, false)
         }
         var all = try versions.map { try FlagDefinition(document: $0.document()) }
         // An exception stays, in place of a new rule for its users.
@@ -65,18 +72,24 @@ struct ElementMerge {
                 && stopped.contains($0.clauses.key)
         }
         var audience: Audience?
+        let hasWeights = flag.phase != nil || !flag.targeting.weights.isEmpty
         if flag.hasGroupRules, !flag.audience.isEverybody {
             // An audience before groups is none of them, so its lists are merged alone.
-            let lists = [all[0], flag.definition, all[2]].map { version in
-                var bare = flag.definition
-                (bare.audience, bare.targeting.rules) = (version.audience, [])
-                return bare
-            }
-            let merge = FlagMerge(mine: lists[0], theirs: flag.with(lists[1]), base: lists[2])
-            guard merge.conflicts.isEmpty else { return nil }
-            audience = merge.merged.audience
+            audience = flag.audience(merging: all[0].audience, since: all[2].audience)
+            guard audience != nil else { return nil }
             (all[0].audience, all[2].audience) = (flag.audience, flag.audience)
+        } else if hasWeights, flag.release == nil, flag.hasMovedAudience,
+            all[0].audience != all[2].audience
+        {
+            // The same for the users that weights divide, who stay one group.
+            var groups = FlagGroups(flag)
+            guard groups.isExact,
+                let lists = flag.audience(merging: all[0].audience, since: all[2].audience)
+            else { return nil }
+            groups.rolloutAudience = lists
+            (flag, all[0].audience) = (groups.stored(), all[2].audience)
         } else if all[0].audience != all[2].audience, flag.audience != all[2].audience,
+            !statesGroups,
             let share = flag.share(ofGroup: all[2].audience.clauses)
         {
             // The files have edited an audience that the switch has since made one group of several.
@@ -87,23 +100,47 @@ struct ElementMerge {
             }
         }
         let merge = FlagMerge(mine: all[0], theirs: flag, base: all[2])
-        guard merge.conflicts.isEmpty else { return nil }
+        guard merge.conflicts.isEmpty || merge.hasBothEdits else { return nil }
         var merged = flag.with(merge.merged)
+        if merge.hasBothEdits { merged.keepStoppedIDs(of: flag, since: flag.with(all[2])) }
         // A merge that has moved the audience to the rules leaves none to replace.
         if let audience, audience != flag.audience {
             guard merged.audience == flag.audience else { return nil }
             merged.audience = audience
             merged.replaceMovedAudience(since: flag.audience)
         }
-        return merged.definition.document
+        return (merged.definition.document, merge.hasBothEdits)
     }
 }
 
 extension Flag {
+    /// Its audience, wherever that is stored, with another edit of it; `nil` if they conflict.
+    fileprivate func audience(merging mine: Audience, since base: Audience) -> Audience? {
+        let own = self.audience.isEverybody ? self.rolloutAudience : self.audience
+        let lists = [mine, own, base].map { audience in
+            var bare = self.definition
+            (bare.audience, bare.targeting.rules) = (audience, [])
+            return bare
+        }
+        let merge = FlagMerge(mine: lists[0], theirs: self.with(lists[1]), base: lists[2])
+        return merge.conflicts.isEmpty ? merge.merged.audience : nil
+    }
+
     /// The share of the group or rule that has a condition; `nil` if it has none.
     fileprivate func share(ofGroup condition: [Clause]) -> RolloutPercentage? {
         guard self.hasGroupRules, !condition.isEmpty else { return nil }
+        let main = FlagGroups(self).main
+        guard !main.condition.isSame(as: condition) else { return main.share }
         let share = FlagShares(self).share(of: condition)
-        return share > .none || FlagGroups(self).main.condition.isSame(as: condition) ? share : nil
+        return share > .none ? share : nil
+    }
+
+    /// Takes the IDs that a version has turned off out of the lists that would give them the flag.
+    fileprivate mutating func keepStoppedIDs(of version: Flag, since base: Flag) {
+        let known = Set(FlagRanking(base).rows.flatMap(\.listings))
+        for row in FlagRanking(version).rows where row.form == .target && row.share == .none {
+            let ids = row.ids.filter { !known.contains(row.listing($0)) }
+            self.unlist(Array(ids), of: row.field ?? "", where: version.isOn)
+        }
     }
 }

@@ -10,10 +10,20 @@ struct ListChange: Sendable {
     let before: [Value]
     let after: [Value]
 
+    /// The keys of the elements that the files have changed.
+    var edited: Set<String> {
+        Self.keys(differing: self.last.entries, ListDigest(of: self.file).entries)
+    }
+
     /// The list that a schedule states afterwards, and whether the files have changed an element that it changes.
-    func carried(into stated: [Value]) -> (list: [Value], isOverruled: Bool) {
+    ///
+    /// - Parameter isEdited: whether they have changed an element in another field.
+    func carried(
+        into stated: [Value],
+        isEdited: (ListElement) -> Bool
+    ) -> (list: [Value], isOverruled: Bool) {
         let (own, old) = (ListElement.all(in: stated), ListElement.all(in: self.before))
-        let touched = Self.keys(differing: self.last.entries, ListDigest(of: self.file).entries)
+        let touched = self.edited.union((own + old).filter(isEdited).map(\.key))
         let scheduled = Self.keys(
             differing: own.map { ($0.key, $0.content) },
             old.map { ($0.key, $0.content) }

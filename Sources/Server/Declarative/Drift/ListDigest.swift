@@ -23,22 +23,32 @@ package struct ListDigest: Equatable, Sendable {
         }
     }
 
+    /// Whether its rules store targets or overrides.
+    var hasMovedLists: Bool {
+        self.entries.contains { $0.content.hasSuffix(ListElement.movedMark) }
+    }
+
+    /// Whether its rules store groups.
+    var hasGroupRules: Bool {
+        self.entries.contains { $0.content.hasSuffix(ListElement.groupMark) }
+    }
+
     /// The list as far as two edits of it still have it.
     ///
     /// An element that they have changed differently has their value, so that my edit decides it; it is then contested.
     ///
-    /// - Parameter flag: their flag, whose rules can store what has left the list.
+    /// - Parameter elsewhere: the items that other fields of their object stand for.
     package func base(
         of mine: [Value],
         _ theirs: [Value],
-        in flag: Flag?
+        elsewhere: [Value]
     ) -> (list: [Value], isContested: Bool) {
         let byKey = { (all: [ListElement]) in
             Dictionary(all.map { ($0.key, $0) }) { first, _ in first }
         }
         let theirElements = ListElement.all(in: theirs)
         var (own, other) = (byKey(ListElement.all(in: mine)), byKey(theirElements))
-        let moved = byKey(ListElement.all(in: flag?.itemsInRules ?? []))
+        let moved = byKey(ListElement.all(in: elsewhere))
         let hasRules = (mine + theirs).contains { $0["id"] != .null }
         var base: [ListElement] = []
         var isContested = false
@@ -52,7 +62,8 @@ package struct ListDigest: Equatable, Sendable {
             }
             // Two versions of a rule without a name look like its removal by both.
             if content == ListElement.nameless, mine != theirs { return (theirs, true) }
-            if first?.content != second?.content || hasRules && first == nil && mine != theirs {
+            let isRule = hasRules && !content.hasSuffix(ListElement.movedMark)
+            if first?.content != second?.content || isRule && first == nil && mine != theirs {
                 isContested = true
             }
             if let second { base.append(second) }
@@ -78,10 +89,18 @@ package struct ListDigest: Equatable, Sendable {
 }
 
 extension Flag {
-    /// The targets, and the entries of an audience, that its rules can stand for.
-    fileprivate var itemsInRules: [Value] {
-        self.targeting.rules.flatMap { rule in
-            rule.movedList.map { [$0.document] } ?? rule.clauses.flatMap(\.values)
+    /// The items of a list that its other fields can store: rules store targets and audiences, until they move back.
+    package func items(standingFor list: String) -> [Value] {
+        guard list == Field.rules.rawValue else {
+            return self.targeting.rules.flatMap { rule in
+                rule.movedList.map { [$0.document] } ?? rule.clauses.flatMap(\.values)
+            }
         }
+        let overrides = self.targeting.overrides.map {
+            Target(variation: $0.variation, attribute: $0.level.attribute, values: [$0.subject])
+        }
+        return
+            (self.targeting.targets.flatMap { Rule.moving($0, from: .targets) }
+            + overrides.flatMap { Rule.moving($0, from: .overrides) }).map(\.document)
     }
 }

@@ -25,6 +25,7 @@ struct ObjectMerge {
     /// The object in the cluster, and as the files would leave it; empty if they are equal.
     private let live: ObjectFields
     private let wanted: ObjectFields
+    private let view: FlagView?
     /// The fields that replace a value of somebody else.
     private var contested: [String] = []
 
@@ -32,6 +33,7 @@ struct ObjectMerge {
 
     /// - Parameters:
     ///   - flag: the object in the cluster, if it is a flag.
+    ///   - view: that flag, if the files see it in another form.
     ///   - protected: the differences that rollbacks and schedules explain.
     init(
         _ object: ChangedObject,
@@ -39,6 +41,7 @@ struct ObjectMerge {
         after base: SourceRecord?,
         change: ObjectChange?,
         of flag: Flag?,
+        view: FlagView?,
         for request: ApplyRequest,
         protected: [String: DriftCause],
         hasRun: SourceMerge.HasRun,
@@ -49,10 +52,16 @@ struct ObjectMerge {
         // Files without an audience do not differ from a flag whose rules store their last one.
         let endsAudience =
             change == nil && flag?.hasGroupRules == true && !file.values.isEmpty
+            && FileForm(of: file).hasAudience
             && ObjectFields.audienceNames.contains { base?.matches($0, in: file) == false }
         let unchanged = endsAudience ? flag?.definition.document : nil
-        self.live = ObjectFields(change?.before ?? unchanged ?? .null)
-        self.wanted = ObjectFields(change?.after ?? unchanged ?? .null)
+        self.view = view
+        (self.live, self.wanted) =
+            view?.versions()
+            ?? (
+                ObjectFields(change?.before ?? unchanged ?? .null),
+                ObjectFields(change?.after ?? unchanged ?? .null)
+            )
         self.record = SourceRecord(source: request.sourceName, file, after: base)
         // If its pruning is rejected and the object returns to the files, its fields have not changed.
         if file.values.isEmpty, let base {
@@ -68,8 +77,15 @@ struct ObjectMerge {
             self.compare(name, protected: protected[name], movesOtherShare, hasRun, isOwed)
             if self.isLeftOut { return }
         }
-        self.mergeLists(of: flag, hasRun, isOwed)
-        self.noteLists()
+        if base == nil, let flag, flag.hasMovedAudience {
+            // The first files of a source replace an audience that rules store.
+            let seen = ObjectFields(FileForm(of: file).arranging(flag).definition.document)
+            for name in ObjectFields.audienceNames where self.written.contains(name) {
+                self.record.earlier[name] = SourceRecord.hash(of: name, in: seen)
+            }
+        }
+        self.mergeLists(of: view?.flag ?? flag, hasRun, isOwed)
+        self.noteLists(of: flag)
         if !self.contested.isEmpty {
             self.warnings.append(.changedOnBothSides(object.phrase(naming: self.contested)))
         }
@@ -82,18 +98,24 @@ struct ObjectMerge {
     private var movesOtherShare: Bool {
         guard let base, let change, !self.overwrites, self.object.kind == .flag,
             [self.live, self.wanted].allSatisfy({ $0[ObjectFields.existence] != nil }),
-            !base.matches(Self.rollout, in: self.file)
+            !base.matches(Self.rollout, in: self.file), self.view?.share == nil
         else { return false }
+        // Rules that no files have stated store the groups of others, also if the files edit their own.
+        let rules = Flag.Field.rules.rawValue
+        let hasOwnGroups =
+            base.list(hashed: base.hashes[rules])?.hasGroupRules != false
+            || !FileForm(of: self.file).hasAudience
         // The switch gives its first group the audience and the rollout.
         let fields: [Flag.Field] =
             [.rules]
             + (base.matches(Self.rollout, in: self.live)
                 ? [] : Flag.audienceFields.inOrder)
         return fields.map(\.rawValue).contains { name in
-            base.matches(name, in: self.file) && self.live[name] != self.wanted[name]
+            (base.matches(name, in: self.file) || name == rules && !hasOwnGroups)
+                && self.live[name] != self.wanted[name]
                 && change.before.hasOtherRolloutGroup(
                     than: change.after,
-                    isStoredInRules: name == Flag.Field.rules.rawValue
+                    isStoredInRules: name == rules
                 )
         }
     }
@@ -110,11 +132,7 @@ struct ObjectMerge {
         let isWhole = name == ObjectFields.existence
         var cause = protected
         let present = SourceRecord.hash(of: name, in: self.live)
-        // The last value of the source that took effect.
-        var settled = self.base.map { $0.hashes[key] } ?? present
-        if let base, let set = base.sets[key], !hasRun(set, base.hashes[key] == present) {
-            settled = base.earlier[key]
-        }
+        let settled = self.base.map { $0.settled(key, present: present, hasRun) } ?? present
         self.record.earlier[key] = settled
         if let base {
             if isWhole ? base.hashes == self.record.hashes : base.matches(name, in: self.file) {
@@ -168,18 +186,30 @@ struct ObjectMerge {
                 lasts[name] = .some(last)
             }
         }
-        let digests = lasts.compactMapValues(base.list)
-        guard !digests.isEmpty, self.wanted[ObjectFields.existence] != nil,
+        let isOwn = { [view = self.view] (name: String) in view?.ignores(name) != true }
+        let digests = lasts.filter { isOwn($0.key) }.compactMapValues(base.list)
+        let (seen, wanted) = self.view?.versions(isForMerge: true) ?? (self.live, self.wanted)
+        var live = seen
+        // The last files can have had an override that the flag and a newer export store as a rule.
+        for override in self.view == nil ? flag?.movedOverrides ?? [] : [] {
+            let name = ObjectFields.name(override.level, override.subject)
+            guard base.hashes[SourceRecord.key(name)] != nil, wanted[name] == nil else { continue }
+            live.values[name] = override.document.json
+        }
+        guard !digests.isEmpty || self.view != nil, wanted[ObjectFields.existence] != nil,
             let merge = ElementMerge(
-                self.wanted,
-                into: self.live,
+                wanted,
+                into: live,
                 of: flag,
                 since: digests,
-                keeping: self.causes
+                keeping: self.causes.keys.filter(isOwn),
+                statesGroups: !FileForm(of: self.file).hasAudience
             )
         else { return self.noteLostAudience(among: digests.keys, of: flag) }
         self.merged = merge.document
-        let result = ObjectFields(merge.document)
+        let result =
+            (try? self.view?.fields(of: FlagDefinition(document: merge.document)))
+            ?? ObjectFields(merge.document)
         for name in digests.keys {
             if result[name] != self.wanted[name] { self.causes[name] = .merged }
             self.record.earlier[name] = lasts[name] ?? nil
@@ -205,8 +235,16 @@ struct ObjectMerge {
     }
 
     /// Notes what becomes of the lists of an edited object, for its schedules.
-    private mutating func noteLists() {
-        let (live, wanted) = self.change == nil ? (self.file, self.file) : (self.live, self.wanted)
+    private mutating func noteLists(of flag: Flag?) {
+        guard self.edit != nil else { return }
+        var (live, wanted) = (self.live, self.wanted)
+        // A schedule has its lists in the stored form.
+        if let change, self.view != nil {
+            (live, wanted) = (ObjectFields(change.before), ObjectFields(change.after))
+        } else if self.change == nil {
+            live = flag.map { ObjectFields($0.definition.document) } ?? self.file
+            wanted = live
+        }
         guard let base = self.edit?.base,
             [live, wanted].allSatisfy({ $0[ObjectFields.existence] != nil })
         else { return }

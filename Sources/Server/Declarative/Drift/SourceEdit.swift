@@ -24,11 +24,19 @@ struct SourceEdit: Sendable {
     func carried(into command: Command) throws(FlagsError) -> (Command?, isOverruled: Bool) {
         var isOverruled = false
         var settled: FieldSet<Flag.Field> = []
+        // Rules can store the targets and overrides of the files, and the reverse.
+        let ids = Set(
+            [Flag.Field.targets, .rules].compactMap { self.lists[$0.rawValue]?.edited }.joined()
+        )
         func carrying(_ document: Value, _ isStated: (String) -> Bool) -> Value {
             var fields = document.fields
             for (name, change) in self.lists where isStated(name) {
                 let stated = document[name].arrayItems ?? []
-                var (list, loses) = change.carried(into: stated)
+                var (list, loses) = change.carried(into: stated) { element in
+                    element.id != nil && ids.contains(element.key)
+                        || element.overrideName.map { !self.base.matches($0, in: self.file) }
+                            == true
+                }
                 // An empty audience means everybody, so the files' edit replaces the schedule's.
                 if ObjectFields.audienceNames.contains(name),
                     !self.base.matches(name, in: self.file),

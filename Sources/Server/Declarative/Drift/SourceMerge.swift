@@ -20,6 +20,8 @@ package struct SourceMerge: Sendable {
     package private(set) var merged: [ChangedObject: Value] = [:]
     private let request: ApplyRequest
     private let current: CurrentState
+    /// The schedules that run before the files.
+    private let anticipated: Set<Revision>
     /// The resources of all sources' records, by the name of the record.
     private let resources: [String: [Resource]]
     /// Those records.
@@ -46,6 +48,7 @@ package struct SourceMerge: Sendable {
     ) {
         self.request = plan.request
         self.current = plan.current
+        self.anticipated = Set(anticipated.map(\.set.id))
         self.resources = Dictionary(grouping: records) { SourceRecord.owner(of: $0.name) }
         self.stored = self.resources.compactMapValues(SourceRecord.init)
         for item in plan.desired.segments { self.joinRecords(of: item) }
@@ -55,6 +58,10 @@ package struct SourceMerge: Sendable {
             + plan.steps.filter(\.isRemoval).map { ($0.change.object, ObjectFields(.null)) }
         // The files of a source are about one organization.
         let flags = Dictionary(plan.current.flags.map { ($0.environment, $1) }) { $1 }
+        let items = Dictionary(plan.desired.flags.map { ($0.object, $0) }) { $1 }
+        let definitions = Dictionary(
+            plan.steps.compactMap { step in step.definition.map { (step.change.object, $0) } }
+        ) { $1 }
         for (object, fields) in objects {
             let flag =
                 object.kind == .flag ? flags[object.environment]?[FlagKey(object.subject)] : nil
@@ -63,6 +70,7 @@ package struct SourceMerge: Sendable {
                 fields,
                 changes[object],
                 flag,
+                self.view(of: flag, for: items[object], wanted: definitions[object]),
                 protected[object] ?? [:],
                 hasRun,
                 isOwed
@@ -140,6 +148,7 @@ package struct SourceMerge: Sendable {
                     after: edit.base
                 )
                 (record.sets, record.earlier) = (edit.base.sets, edit.base.earlier)
+                record.stages = edit.base.stages
                 self.sent[id] = (record, [])
             }
         }
@@ -156,7 +165,7 @@ package struct SourceMerge: Sendable {
         return self.obsolete.sorted().flatMap { self.edits(of: $0, to: [:]) }
             + changed.subtracting(self.obsolete).sorted().flatMap { name -> [ResourceEdit] in
                 guard var record = self.sent[name]?.record ?? self.own(name) else { return [] }
-                record.sets = record.sets.mapValues { successors[$0] ?? $0 }
+                record.follow(successors)
                 for key in self.sent[name]?.written ?? [] { record.sets[key] = waiting }
                 record.trim()
                 return self.edits(of: name, to: record.documents(named: name))
@@ -196,28 +205,46 @@ package struct SourceMerge: Sendable {
         self.stored[name].flatMap { $0.source == self.request.sourceName ? $0 : nil }
     }
 
+    private func view(
+        of flag: Flag?,
+        for item: DesiredState.PlacedFlag?,
+        wanted: FlagDefinition?
+    ) -> FlagView? {
+        guard let flag, let item, let wanted, !self.request.overwrites,
+            let base = self.own(SourceRecord.name(of: item.object))
+        else { return nil }
+        let isScheduled = !self.request.terms.at.isEmpty
+        return FlagView(of: flag, for: item, wanted: wanted, after: base, isScheduled: isScheduled)
+    }
+
     private mutating func merge(
         _ object: ChangedObject,
         _ file: ObjectFields,
         _ change: ObjectChange?,
         _ flag: Flag?,
+        _ view: FlagView?,
         _ protected: [String: DriftCause],
         _ hasRun: HasRun,
         _ isOwed: IsOwed
     ) {
         let id = SourceRecord.name(of: object)
         let base = self.own(id)
-        let merge = ObjectMerge(
-            object,
-            in: file,
-            after: base,
-            change: change,
-            of: flag,
-            for: self.request,
-            protected: protected,
-            hasRun: hasRun,
-            isOwed: isOwed
-        )
+        func compared(in view: FlagView?) -> ObjectMerge {
+            ObjectMerge(
+                object,
+                in: file,
+                after: base,
+                change: change,
+                of: flag,
+                view: view,
+                for: self.request,
+                protected: protected,
+                hasRun: hasRun,
+                isOwed: isOwed
+            )
+        }
+        var merge = compared(in: view)
+        if view != nil, merge.merged == nil { merge = compared(in: nil) }
         if base != nil { self.known.insert(object) }
         if !merge.causes.isEmpty { self.causes[object] = merge.causes }
         (self.edited[object], self.merged[object]) = (merge.edit, merge.merged)
@@ -227,7 +254,9 @@ package struct SourceMerge: Sendable {
             self.warnings.append(.takenFromSource(other.source, object.phrase(naming: [])))
         }
         if !merge.written.isEmpty { self.written.insert(object) }
-        self.sent[id] = (merge.record, merge.written)
+        var record = merge.record
+        if let base { record.keep(self.anticipated, of: base, written: merge.written) }
+        self.sent[id] = (record, merge.written)
     }
 
     /// An edit that a schedule already makes is not written, and takes effect only with that schedule.

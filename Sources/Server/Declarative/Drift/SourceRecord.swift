@@ -6,6 +6,13 @@ internal import Flags
 ///
 /// It has only hashes, so that it is small and contains no user's ID.
 struct SourceRecord: Equatable, Sendable {
+    /// A change set that was to replace a value of a field.
+    struct Stage: Equatable, Sendable {
+        let set: Revision
+        /// The hash of that value.
+        let earlier: String?
+    }
+
     let source: String
     /// The hashes of the values, by the `key` of their field.
     var hashes: [String: String] = [:]
@@ -13,6 +20,8 @@ struct SourceRecord: Equatable, Sendable {
     var sets: [String: Revision] = [:]
     /// The hashes of the values that these sets were to replace.
     var earlier: [String: String] = [:]
+    /// The schedules on which these sets were planned, the last one first.
+    var stages: [String: [Stage]] = [:]
     /// The elements of the lists among all those values, by the hash of the list.
     var lists: [String: ListDigest] = [:]
 
@@ -47,7 +56,13 @@ struct SourceRecord: Equatable, Sendable {
             guard parts.count >= 3 else { return nil }
             self.hashes[parts[0]] = parts[1].isEmpty ? nil : parts[1]
             self.sets[parts[0]] = UInt64(parts[2]).map { Revision($0) }
-            self.earlier[parts[0]] = parts.dropFirst(3).first
+            self.earlier[parts[0]] = parts.dropFirst(3).first.flatMap { $0.isEmpty ? nil : $0 }
+            for index in stride(from: 5, to: parts.count, by: 2) {
+                guard let set = UInt64(parts[index - 1]) else { return nil }
+                self.stages[parts[0], default: []].append(
+                    Stage(set: Revision(set), earlier: parts[index].isEmpty ? nil : parts[index])
+                )
+            }
         }
         let text = resources.sorted { $0.name < $1.name }.map { resource in
             if case .string(let text) = resource.unrecorded["lists"] { text } else { "" }
@@ -62,21 +77,66 @@ struct SourceRecord: Equatable, Sendable {
         }
     }
 
+    /// The hash of the last value of a field that took effect.
+    ///
+    /// - Parameter present: the hash of its value in the cluster.
+    func settled(_ key: String, present: String?, _ hasRun: SourceMerge.HasRun) -> String? {
+        var value = self.hashes[key]
+        for stage in self.allStages(of: key) {
+            if hasRun(stage.set, value == present) { break }
+            value = stage.earlier
+        }
+        return value
+    }
+
+    /// Keeps what the last record knows about the schedules on which the files are planned, because they can still fail.
+    mutating func keep(_ anticipated: Set<Revision>, of last: SourceRecord, written: Set<String>) {
+        for (key, set) in last.sets {
+            if self.hashes[key] != last.hashes[key] || written.contains(key) {
+                let stages = last.allStages(of: key).drop { !anticipated.contains($0.set) }
+                self.stages[key] = stages.isEmpty ? nil : Array(stages)
+            } else if anticipated.contains(set) || self.sets[key] != nil && last.stages[key] != nil
+            {
+                (self.sets[key], self.earlier[key]) = (set, last.earlier[key])
+                self.stages[key] = last.stages[key]
+            }
+        }
+    }
+
+    /// Follows the sets that others have replaced.
+    mutating func follow(_ successors: [Revision: Revision]) {
+        self.sets = self.sets.mapValues { successors[$0] ?? $0 }
+        self.stages = self.stages.mapValues {
+            $0.map { Stage(set: successors[$0.set] ?? $0.set, earlier: $0.earlier) }
+        }
+    }
+
+    private func allStages(of key: String) -> [Stage] {
+        self.sets[key].map {
+            [Stage(set: $0, earlier: self.earlier[key])] + self.stages[key, default: []]
+        }
+            ?? []
+    }
+
     /// Forgets what only finished sets and replaced values needed.
     mutating func trim() {
         self.earlier = self.earlier.filter { self.sets[$0.key] != nil }
-        let used = Set(self.hashes.values).union(self.earlier.values)
+        self.stages = self.stages.filter { self.sets[$0.key] != nil }
+        let used = Set(self.hashes.values)
+            .union(self.sets.keys.flatMap(self.allStages).compactMap(\.earlier))
         self.lists = self.lists.filter { used.contains($0.key) }
     }
 
     /// The documents of its resources, by name.
     ///
-    /// `fields` has `KEY:HASH:SET` for each field, and then `:EARLIER` if it has a set and such a value. `lists` has
-    /// `HASH:DIGEST` for each list.
+    /// `fields` has `KEY:HASH:SET:EARLIER` for each field, and then `:SET:EARLIER` for each of its stages. A field ends
+    /// after its first set if the rest is empty. `lists` has `HASH:DIGEST` for each list.
     func documents(named name: String) -> [String: Value] {
-        let fields = Set(self.hashes.keys).union(self.sets.keys).sorted().map {
-            "\($0):\(self.hashes[$0] ?? ""):\(self.sets[$0]?.description ?? "")"
-                + (self.earlier[$0].map { ":\($0)" } ?? "")
+        let fields = Set(self.hashes.keys).union(self.sets.keys).sorted().map { key in
+            let stages = self.stages[key, default: []].map { ":\($0.set):\($0.earlier ?? "")" }
+            let rest = ":\(self.earlier[key] ?? "")" + stages.joined()
+            return "\(key):\(self.hashes[key] ?? ""):\(self.sets[key]?.description ?? "")"
+                + (rest == ":" ? "" : rest)
         }
         let lists = self.lists.map { "\($0):\($1.text)" }.sorted().joined(separator: " ")
         let paged = lists.utf8.count > Self.inlineBytesMax ? Array(lists.utf8) : []

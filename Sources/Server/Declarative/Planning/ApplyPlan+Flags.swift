@@ -39,19 +39,40 @@ extension ApplyPlan {
         let statesGroup =
             wanted.targeting.rules.contains(where: \.isRolloutCondition)
             || !wanted.audience.isEverybody
+        let staying = item.ignored.union(item.kept)
         let keepsGroups =
-            item.ignored.contains(.rollout) && (known.targeting.storesGroups || !statesGroup)
+            staying.contains(.rollout) && (known.targeting.storesGroups || !statesGroup)
         if keepsGroups { wanted.takeGroups(of: known) }
-        for field in item.ignored.inOrder { wanted.take(field, from: present) }
+        for field in staying.inOrder { wanted.take(field, from: present) }
+        // An audience that the kept rules store already would limit all of them.
+        if staying.contains(.rules), known.hasMovedAudience,
+            wanted.audience == known.rolloutAudience
+        {
+            wanted.audience = known.audience
+        }
+        let stated = known.with(wanted)
         wanted.keepControlled(of: known)
         wanted = try self.completed(wanted, replacing: present)
         wanted.settleGroups(of: known)
         var result = known.with(wanted)
+        // An experiment does not control its audience, also if rules store that.
+        if known.phase != nil, known.release == nil, known.hasMovedAudience, item.isMerged,
+            stated.rolloutAudience != known.rolloutAudience
+        {
+            var groups = FlagGroups(result)
+            groups.rolloutAudience = stated.rolloutAudience
+            result = groups.stored()
+        }
         // A file that does not state the groups means the audience as a command does.
-        if item.ignored.contains(.rules) || keepsGroups {
+        if staying.contains(.rules) || keepsGroups {
             result.replaceMovedAudience(since: known.audience)
         }
-        return try self.update(of: known, to: result.definition, in: place)
+        if !item.ignored.isDisjoint(with: Flag.listFields) {
+            result.definition = known.keeping(staying, in: result.definition, of: item.definition)
+        }
+        var steps = try self.update(of: known, to: result.definition, in: place)
+        for index in steps.indices { steps[index].ignored = item.ignored }
+        return steps
     }
 
     /// The step that gives a flag a complete definition; empty if it has that.

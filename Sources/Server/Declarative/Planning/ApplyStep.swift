@@ -30,6 +30,8 @@ package struct ApplyStep: Sendable {
     package var claims: [String] = []
     /// The flag after a step that creates or updates one.
     package var definition: FlagDefinition?
+    /// The fields of that flag that the file leaves to others.
+    package var ignored: FieldSet<Flag.Field> = []
     /// The same for a segment.
     package var segment: SegmentDefinition?
     /// Whether a new flag's `clientSide` holds, and not the default of its environment.

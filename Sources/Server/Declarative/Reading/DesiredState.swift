@@ -21,6 +21,10 @@ package struct DesiredState: Sendable {
         var writesFloats = false
         /// The fields that stay with the cluster once the flag exists.
         var ignored: FieldSet<Flag.Field> = []
+        /// The fields that stay because they are drift.
+        var kept: FieldSet<Flag.Field> = []
+        /// Whether the definition is the result of a merge with the cluster's flag.
+        var isMerged = false
     }
 
     package var organizations: [Organization] = []

@@ -149,6 +149,11 @@ extension Phrase {
         en: "change set {0} replaces change set {1}",
         es: "el conjunto de cambios {0} reemplaza al conjunto {1}"
     )
+    /// An effect of such a change set.
+    package static let replacementGives = Phrase(
+        en: "with change set {0}, {1}",
+        es: "con el conjunto de cambios {0}, {1}"
+    )
     /// The advice for a pipeline that may not remove overrides.
     package static let filesRemoveOverrides = Phrase(
         en:

@@ -1,0 +1,52 @@
+internal import Advice
+internal import BanderaReleases
+internal import Flags
+internal import Merging
+
+/// `ignore` for the lists of a flag, one of which can store the elements of another.
+extension Flag {
+    static let listFields: FieldSet<Field> = [.overrides, .targets, .rules]
+
+    /// The result of a file, with the ignored elements of this flag in their places, and new lists behind its exceptions.
+    ///
+    /// - Parameter result: has the ignored fields as this flag stores them.
+    func keeping(
+        _ ignored: FieldSet<Field>,
+        in result: FlagDefinition,
+        of file: FlagDefinition
+    ) -> FlagDefinition {
+        let (stated, hasRules) = (self.with(file), ignored.contains(.rules))
+        guard self.hasMovedLists || stated.hasMovedLists || hasRules && self.hasExceptions else {
+            return result
+        }
+        var mine = self.with(result)
+        if hasRules {
+            mine.removeFromMovedLists { _, _, _ in true }
+            let lists = stated.withListsInPlace().targeting
+            (mine.targeting.overrides, mine.targeting.targets) = (lists.overrides, lists.targets)
+        }
+        // The ignored elements count as an edit of others, which neither the file nor its base has.
+        let merge = FlagMerge(
+            mine: mine.without(ignored).definition,
+            theirs: self,
+            base: (hasRules ? self.withListsInPlace() : self).without(ignored).definition
+        )
+        return merge.conflicts.isEmpty || merge.hasBothEdits ? merge.merged : result
+    }
+
+    private var hasExceptions: Bool { FlagRanking(self).rows.contains(where: \.isException) }
+
+    /// The flag without some kinds of lists; of its rules, only the exceptions go before new lists.
+    func without(_ fields: FieldSet<Field>) -> Flag {
+        guard !fields.isEmpty else { return self }
+        var flag = self
+        flag.removeFromMovedLists { _, origin, _ in fields.contains(origin) }
+        if fields.contains(.overrides) { flag.targeting.overrides = [] }
+        if fields.contains(.targets) { flag.targeting.targets = [] }
+        if fields.contains(.rules) {
+            let rules = FlagRanking(flag).rows.filter { !$0.isException }.compactMap(\.own?.rule)
+            flag.targeting.rules = flag.rules(withOwn: rules)
+        }
+        return flag
+    }
+}
