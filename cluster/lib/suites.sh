@@ -128,7 +128,11 @@ simulate() {
 
 simulate_teams() {
     echo "TESTS: $(($1 + 1))"
-    "$products/bandera-sim" teams --first-seed "${BANDERA_SIM_FIRST_SEED:-1}" --seeds "$1"
+    # Each state of the code gets other seeds, and one state the same.
+    local first
+    first="$(find Sources/{Domain,Server} -name '*.swift' -print0 | LC_ALL=C sort -z | xargs -0 cat | cksum | cut -d ' ' -f 1)"
+    echo "First seed: ${BANDERA_SIM_FIRST_SEED:-$first}"
+    "$products/bandera-sim" teams --first-seed "${BANDERA_SIM_FIRST_SEED:-$first}" --seeds "$1"
     "$products/bandera-sim" greedy --first-seed "${BANDERA_SIM_FIRST_SEED:-1}"
 }
 

@@ -13,6 +13,11 @@ struct SimulateTeams: ParsableCommand {
     @Option(help: "The number of seeds.") var seeds: UInt64 = 100
     @Option(help: "Begin no seed after this many seconds.") var secondsMax: Int?
     @Option(parsing: .upToNextOption, help: "Checks to ignore.") var skip: [Check] = []
+    @Option(
+        parsing: .upToNextOption,
+        help: "Operations that make up half of the work, such as applyFile."
+    )
+    var favor: [Operation] = []
     @Flag(inversion: .prefixedNo, help: "Shrink the first failure of each check to a short script.")
     var shrink = true
     @Flag(help: "Print every step with its answer.") var trace = false
@@ -31,7 +36,11 @@ struct SimulateTeams: ParsableCommand {
         for offset in 0..<self.seeds {
             if let limit = self.secondsMax, ContinuousClock.now - start > .seconds(limit) { break }
             let seed = self.firstSeed &+ offset
-            let run = try TeamRun(seed: seed, trace: self.trace ? { print($0) } : nil)
+            let run = try TeamRun(
+                seed: seed,
+                favoring: self.favor,
+                trace: self.trace ? { print($0) } : nil
+            )
             actions += run.script.count
             servedChanges += run.servedChanges
             refused += run.tallies.values.reduce(0) { $0 + $1.sent - $1.succeeded }
@@ -41,7 +50,10 @@ struct SimulateTeams: ParsableCommand {
                 if self.shrink, failures[violation.check] == 1 {
                     let short = try run.shrunk(to: violation)
                     print("seed \(seed): \(short.violation)")
-                    for step in short.script { print("  \(step)") }
+                    let lines =
+                        self.trace
+                        ? try run.trace(of: short.script) : short.script.map(\.description)
+                    for line in lines { print("  \(line)") }
                 } else {
                     print("seed \(seed): \(violation)")
                 }
@@ -63,3 +75,4 @@ struct SimulateTeams: ParsableCommand {
 }
 
 extension Check: ExpressibleByArgument {}
+extension Operation: ExpressibleByArgument {}

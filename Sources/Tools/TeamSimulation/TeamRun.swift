@@ -20,16 +20,22 @@ package struct TeamRun {
 
     /// - Parameters:
     ///   - actions: the default lasts several weeks, after which few flags and people are left to work with.
+    ///   - favored: the operations on which the search concentrates.
     ///   - trace: gets each step with its answer.
-    package init(seed: UInt64, actions: Int = 300, trace: ((String) -> Void)? = nil) throws {
+    package init(
+        seed: UInt64,
+        actions: Int = 300,
+        favoring favored: [Operation] = [],
+        trace: ((String) -> Void)? = nil
+    ) throws {
         self.nodes = seed.isMultiple(of: 8) ? 3 : 1
         let world = try World(nodes: self.nodes)
-        let team = Team(seed: seed, in: world)
+        let team = Team(seed: seed, favoring: favored, in: world)
         for number in 1...actions {
             let step = Step(number: number, action: team.next(step: number))
             self.script.append(step)
             guard let turn = try world.take(step) else { continue }
-            trace?("\(step)" + (turn.answer.map { "\n    \($0.status) \($0.body.json)" } ?? ""))
+            trace?(Self.text(of: step, turn))
             self.count(turn)
         }
     }
@@ -43,6 +49,16 @@ package struct TeamRun {
             return script.filter { $0.number <= found.step }
         }
         return (script, last)
+    }
+
+    /// The steps of a script, each with its answer.
+    package func trace(of script: [Step]) throws -> [String] {
+        let world = try World(nodes: self.nodes)
+        return try script.map { Self.text(of: $0, try world.take($0)) }
+    }
+
+    private static func text(of step: Step, _ turn: Turn?) -> String {
+        "\(step)" + (turn?.answer.map { "\n    \($0.status) \($0.body.json)" } ?? "")
     }
 
     private func replay(_ script: [Step], until check: Check) throws -> Violation? {

@@ -9,8 +9,10 @@ extension Turn {
         guard let call = self.call, let answer = self.answer else { return }
         self.expect(answer.status < 500, .serverError, answer.body.json)
         if let preview = self.preview {
+            let staysProposal = call.operation == .resubmit && answer.body["state"] == "proposed"
             // The plan of a change set names the approvals that it lacks.
-            let lacksApprovals = preview.body["approvals"] != .null && !call.isProposal
+            let lacksApprovals =
+                preview.body["approvals"] != .null && !call.isProposal && !staysProposal
             self.expect(
                 answer.status == (lacksApprovals ? 409 : preview.status),
                 .dryRun,

@@ -111,11 +111,15 @@ extension Turn {
         }
         guard !old.hasGroupRules || !old.audience.plans.isEmpty else {
             let isOwnGroup = base.earlierPlans.isEmpty && old.groupPlans.contains(base.entry.plans)
+            // Others can have made git's edit, among their own.
+            let isMade =
+                !old.mainPlans.isEmpty && !base.entry.plans.isEmpty
+                && old.mainPlans.symmetricDifference(entry.plans)
+                    .isDisjoint(with: entry.plans.symmetricDifference(base.entry.plans))
             return self.expect(
-                new.groupPlans.contains(entry.plans)
-                    // An experiment ties its groups together.
-                    || old.experiment != nil
-                        && self.answer?.mentions("one of several groups") == true
+                new.groupPlans.contains(entry.plans) || isMade && new.mainPlans == old.mainPlans
+                    // Several groups can have them together.
+                    || !new.groupPlans.contains([]) && Set(new.groupPlans.joined()) == entry.plans
                     || !isOwnGroup && (entry.plans.isEmpty || new.definition != old.definition),
                 .source,
                 "git changed the plans of \(id), and no group has them"
@@ -155,7 +159,16 @@ extension Turn {
         let written = (old.map { new.changedFields(since: $0) } ?? [.archived]).filter(
             Flag.evaluatedFields.contains
         )
-        for field in written {
+        // An exception that stays follows a new off variation, and an audience can leave the rules.
+        let conditions = [old, new].map {
+            $0?.targeting.rules.filter { !$0.isRolloutCondition }.map(\.clauses)
+        }
+        let keepsRules =
+            conditions[0] == conditions[1]
+            && (written.contains(.offVariation) || written.contains(.plans))
+        let keepsPlans = old?.mainPlans == new.mainPlans
+        for field in written where !(field == .rules && keepsRules || field == .plans && keepsPlans)
+        {
             self.expect(
                 self.journal.files.takenBack[id]?[field]?.contains(new.value(of: field)) != true,
                 .staysOff,

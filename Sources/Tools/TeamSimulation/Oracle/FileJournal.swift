@@ -28,9 +28,14 @@ struct FileJournal {
                     self.earlierPlans.count == 1 && turn.answer?.body["drift"].items == []
                     && turn.answer?.body["state"] != "unchanged"
             }
-            if present ?? self.entry.plans == self.entry.plans
-                || turn.done != nil && turn.edited.contains(id)
-            {
+            // Others can have made git's edit, among their own.
+            let edited = self.entry.plans.symmetricDifference(self.earlierPlans.last ?? [])
+            let isMade = present.map {
+                $0 == self.entry.plans
+                    || turn.done != nil && !$0.isEmpty && !self.entry.plans.isEmpty
+                        && $0.symmetricDifference(self.entry.plans).isDisjoint(with: edited)
+            }
+            if isMade ?? true || turn.done != nil && turn.edited.contains(id) {
                 self.isPending = false
             }
         }
@@ -77,9 +82,8 @@ struct FileJournal {
             let isAmended =
                 turn.after.flag(id)?.isArchived != false
                 && (answer.mentions("(\(id.key)) cannot be scheduled again")
-                    || turn.after.store.changeSets(of: "acme").contains {
-                        $0.at != nil && $0.id > turn.before.store.applied
-                            && $0.flags.contains(id.key)
+                    || turn.after.store.schedules(of: "acme").contains {
+                        $0.set.id > turn.before.store.applied && $0.brings(id)
                     })
             guard call.hasSource, !isLeftOut || isAmended else { continue }
             let old = self.bases[id]
@@ -133,6 +137,18 @@ extension Flag {
 
     /// Those of the group that has its rollout.
     var mainPlans: Set<String> { self.groupPlans[0] }
+}
+
+extension StoredChangeSet {
+    /// Whether it creates a flag, or takes it out of the archive.
+    fileprivate func brings(_ id: FlagID) -> Bool {
+        self.parts.contains { part in
+            switch part.command {
+            case .createFlag, .restoreFlag: part.object == ChangedObject(.flag, id.key, in: id.name)
+            default: false
+            }
+        }
+    }
 }
 
 extension Call {

@@ -82,7 +82,9 @@ struct Journal {
         self.lastAdvice = turn.answer?.suggestions ?? []
         for id in turn.edited {
             if let flag = turn.after.flag(id) { self.versions[flag.revision] = flag }
-            if turn.redefined.contains(id) {
+            // An edit of a flag that stays rolled back neither renews its rollback nor ends it.
+            let stays = [turn.before, turn.after].allSatisfy { $0.flag(id)?.status == .rolledBack }
+            if turn.redefined.contains(id), !stays {
                 self.takenBack[id] = turn.takesBack(id) ? turn.step : nil
             }
         }

@@ -25,7 +25,8 @@ final class Team {
     /// Whether its list is so long that a few IDs decide whether it is stored in parts.
     private let hasLongList: Bool
 
-    init(seed: UInt64, in world: World) {
+    /// - Parameter favored: the operations that make up about half of its work.
+    init(seed: UInt64, favoring favored: [Operation], in world: World) {
         self.world = world
         self.random = SplitMix64(seed: seed)
         self.hasLongList = seed % 32 == 4
@@ -33,6 +34,10 @@ final class Team {
         self.operations = Operation.allCases.flatMap {
             Array(repeating: $0, count: $0.weight * self.pick([0, 1, 1, 1, 1, 3]))
         }
+        self.operations += repeatElement(
+            favored,
+            count: self.operations.count / max(1, favored.count)
+        ).joined()
         self.queue = self.founding()
     }
 
