@@ -7,6 +7,8 @@ enum NumberFormat: Equatable {
     case code([Character?])
     /// A fixed text before the text of the cell.
     case prefixed(String)
+    /// A fraction with zeros at its end, as for the version `2.10`.
+    case decimals(Int)
     case date
 
     /// - Parameter code: the pattern of a format that the workbook defines itself.
@@ -14,7 +16,11 @@ enum NumberFormat: Equatable {
         guard let code else {
             self =
                 [14...17, 22...22, 27...31, 36...36, 50...58].contains { $0.contains(id) }
-                ? .date : .plain
+                ? .date : id == 2 ? .decimals(2) : .plain
+            return
+        }
+        if code.hasPrefix("0.0"), code.dropFirst(2).allSatisfy({ $0 == "0" }) {
+            self = .decimals(min(code.count - 2, 15))
             return
         }
         if let places = Self.places(in: code) {
@@ -51,7 +57,13 @@ enum NumberFormat: Equatable {
             return number < 1e16 && number > -1e16
                 ? "\(number / 1e15)E+15" : "\(number)".uppercased()
         }
-        guard let whole = Int64(exactly: number) else { return Self.decimal(number) }
+        guard let whole = Int64(exactly: number) else {
+            let text = Self.decimal(number)
+            guard case .decimals(let count) = self, let point = text.firstIndex(of: ".") else {
+                return text
+            }
+            return text + String(repeating: "0", count: max(0, count + 1 - text[point...].count))
+        }
         guard case .code(let places) = self, whole >= 0 else { return String(whole) }
         var digits = String(whole)[...]
         let first = places.firstIndex(of: nil)

@@ -17,11 +17,11 @@ package struct Workbook {
     /// Whether bytes start as a ZIP file does.
     package static func marks(_ bytes: [UInt8]) -> Bool { bytes.starts(with: [0x50, 0x4B, 3, 4]) }
 
-    /// Cells above each other that show the text of the first.
+    /// Cells that together show the text of the first.
     package struct Merge: Equatable, Sendable {
         package let rows: ClosedRange<Int>
-        /// It counts from 0.
-        package let column: Int
+        /// They count from 0.
+        package let columns: ClosedRange<Int>
     }
 
     /// The visible rows of a sheet.
@@ -34,8 +34,12 @@ package struct Workbook {
         /// The hidden columns, which `csv` has too; they count from 0.
         package let hiddenColumns: [Range<Int>]
         package let merges: [Merge]
-        /// The last row if it sums up the others, so that `csv` lacks it.
-        package let totalRow: Int?
+        /// The rows that sum up others, so that `csv` lacks them.
+        package let totalRows: [Int]
+        /// The first row with a cell that is struck through.
+        package let struckRow: Int?
+        /// The columns with numbers that were typed as texts, whose sign before decimals is unknown.
+        package let typedColumns: Set<Int>
     }
 
     private let archive: ZipArchive
@@ -58,11 +62,13 @@ package struct Workbook {
             guard !reader.csv.isEmpty || reader.hiddenRows > 0 else { continue }
             return Worksheet(
                 name: tab.name,
-                csv: Array(reader.csv.prefix(reader.total?.start ?? .max)),
+                csv: reader.csv,
                 hiddenRows: reader.hiddenRows,
                 hiddenColumns: reader.hiddenColumns,
                 merges: reader.merges,
-                totalRow: reader.total?.row
+                totalRows: reader.totalRows,
+                struckRow: reader.struckRow,
+                typedColumns: reader.typedColumns
             )
         }
         return nil

@@ -15,6 +15,8 @@ final class WorkbookContents {
     private(set) var strings: [String] = []
     /// By the index of a cell's style.
     private(set) var formats: [NumberFormat] = []
+    /// The styles whose text is struck through.
+    private(set) var struckStyles: Set<Int> = []
     /// The number that stands for 1 January 1970.
     private(set) var epoch = 25_569.0
 
@@ -68,15 +70,22 @@ final class WorkbookContents {
 
     private func readStyles(_ entry: String, _ archive: ZipArchive) throws(Workbook.Failure) {
         var (own, isOfCells): ([Int: NumberFormat], Bool) = ([:], false)
+        var (font, struckFonts): (Int, Set<Int>) = (-1, [])
         try archive.parse(entry) { event throws(Workbook.Failure) in
             switch event {
             case .start("numFmt", let attributes) where self.formats.isEmpty:
                 let id = Int(attributes["numFmtId"] ?? "") ?? 0
                 own[id] = NumberFormat(id: id, code: attributes["formatCode"])
+            case .start("font", _): font += 1
+            case .start("strike", let attributes) where !["0", "false"].contains(attributes["val"]):
+                struckFonts.insert(font)
             case .start("cellXfs", _): isOfCells = true
             case .end("cellXfs", _): isOfCells = false
             case .start("xf", let attributes) where isOfCells:
                 let id = Int(attributes["numFmtId"] ?? "") ?? 0
+                if struckFonts.contains(Int(attributes["fontId"] ?? "") ?? 0) {
+                    self.struckStyles.insert(self.formats.count)
+                }
                 self.formats.append(own[id] ?? NumberFormat(id: id, code: nil))
             default: break
             }

@@ -6,9 +6,18 @@ final class WorksheetReader {
     /// They count from 0.
     private(set) var hiddenColumns: [Range<Int>] = []
     private(set) var merges: [Workbook.Merge] = []
-    /// The last row, if it sums up those above, and where it starts in `csv`.
-    private(set) var total: (row: Int, start: Int)?
-    private var rowStart = 0
+    /// The rows that sum up others, and are left out.
+    private(set) var totalRows: [Int] = []
+    /// The first row with a cell that is struck through.
+    private(set) var struckRow: Int?
+    /// The columns with numbers that were typed as texts; they count from 0.
+    private(set) var typedColumns: Set<Int> = []
+    /// The last row if it may be a total, and where it starts in `csv`.
+    private var lastTotal: (row: Int, start: Int)?
+    /// Whether the row that is being read sums up the cells above it.
+    private var isTotal = false
+    /// Where the last written row starts in `csv`, and the cell before it.
+    private var rowStart = (index: 0, after: (row: 1, column: 1))
     /// The last row with a formula, by column.
     private var formulaRows: [Int: Int] = [:]
     private var isHidden = false
@@ -21,7 +30,10 @@ final class WorksheetReader {
     private var (type, style, value, formula) = ("", 0, "", "")
     private var inline = RichText()
 
-    private static let aggregates = ["=SUBTOTAL(", "=AGGREGATE(", "=SUM(", "=COUNT(", "=COUNTA("]
+    private static let aggregates = [
+        "SUBTOTAL", "AGGREGATE", "SUM", "COUNT", "COUNTA", "ROWS", "AVERAGE", "MEDIAN", "MIN",
+        "MAX",
+    ].map { "=\($0)(" }
 
     init(_ contents: WorkbookContents, bytesMax: Int) {
         (self.contents, self.bytesMax) = (contents, bytesMax)
@@ -33,6 +45,15 @@ final class WorksheetReader {
             (self.row, self.column) = (Int(attributes["r"] ?? "") ?? self.row + 1, 0)
             self.isHidden = ["1", "true"].contains(attributes["hidden"])
             guard self.row <= Workbook.rowsMax else { throw .damaged }
+        case .end("row", _) where self.isTotal:
+            self.isTotal = false
+            self.totalRows.append(self.row)
+            self.csv.removeSubrange(self.rowStart.index...)
+            (self.written, self.lastTotal) = (self.rowStart.after, nil)
+        case .end("sheetData", _):
+            guard let (row, start) = self.lastTotal else { return }
+            self.totalRows.append(row)
+            self.csv.removeSubrange(start...)
         case .start("col", let attributes) where ["1", "true"].contains(attributes["hidden"]):
             guard let first = Int(attributes["min"] ?? ""), let last = Int(attributes["max"] ?? ""),
                 first > 0, first <= last, self.hiddenColumns.count < Workbook.columnsMax
@@ -41,10 +62,12 @@ final class WorksheetReader {
         case .start("mergeCell", let attributes):
             let corners = (attributes["ref"] ?? "").split(separator: ":")
             let rows = corners.compactMap { Int($0.drop(while: \.isLetter)) }
-            guard rows.count == 2, rows[0] < rows[1] else { return }
+            let columns = corners.map { Self.column(of: $0) - 1 }
+            guard rows.count == 2, rows[0] <= rows[1], columns[0] >= 0, columns[0] <= columns[1]
+            else { return }
             guard self.merges.count < Workbook.rowsMax else { throw .damaged }
             self.merges.append(
-                Workbook.Merge(rows: rows[0]...rows[1], column: Self.column(of: corners[0]) - 1)
+                Workbook.Merge(rows: rows[0]...rows[1], columns: columns[0]...columns[1])
             )
         case .start("c", let attributes):
             self.column = attributes["r"].map(Self.column) ?? self.column + 1
@@ -57,6 +80,7 @@ final class WorksheetReader {
             if case .prefixed(let prefix) = self.format, !text.isEmpty { text = prefix + text }
             try self.write(text)
             self.noteFormula()
+            self.noteStyle(of: text)
         default: self.inline.take(event)
         }
     }
@@ -70,13 +94,31 @@ final class WorksheetReader {
     private func noteFormula() {
         guard !self.formula.isEmpty else { return }
         let isFirst = self.formulaRows.updateValue(self.row, forKey: self.column) == nil
-        // The range of a sum across its own row ends with the number of that row.
-        let end = self.formula.dropLast().reversed().prefix(while: \.isNumber).reversed()
-        guard isFirst, self.written == (self.row, self.column), Int(String(end)) != self.row,
-            Self.aggregates.contains(where: self.formula.uppercased().hasPrefix),
-            !self.formula.contains("!")
+        let range = self.formula.uppercased()
+        guard self.written == (self.row, self.column),
+            Self.aggregates.contains(where: range.hasPrefix),
+            !range.contains("!")
         else { return }
-        self.total = (self.row, self.rowStart)
+        let last = range.dropLast().split(separator: ":").last?.filter { $0 != "$" } ?? ""
+        let end = Int(last.drop(while: \.isLetter))
+        if range.hasSuffix(")"), Self.column(of: last) == self.column, end ?? .max < self.row {
+            self.isTotal = true
+        } else if isFirst, end != self.row {
+            // The range of a sum across its own row ends with the number of that row.
+            self.lastTotal = (self.row, self.rowStart.index)
+        }
+    }
+
+    private func noteStyle(of text: String) {
+        guard self.written == (self.row, self.column) else { return }
+        if self.contents.struckStyles.contains(self.style) {
+            self.struckRow = self.struckRow ?? self.row
+        }
+        if self.type != "n", text.first?.isNumber == true,
+            text.utf8.contains(where: ".,".utf8.contains)
+        {
+            self.typedColumns.insert(self.column - 1)
+        }
     }
 
     private var format: NumberFormat {
@@ -111,7 +153,9 @@ final class WorksheetReader {
             self.csv.isEmpty
             ? (self.row, self.column) >= self.written : (self.row, self.column) > self.written
         guard isInOrder, (1...Workbook.columnsMax).contains(self.column) else { throw .damaged }
-        if self.row != self.written.row { (self.rowStart, self.total) = (self.csv.count, nil) }
+        if self.row != self.written.row {
+            (self.rowStart, self.lastTotal) = ((self.csv.count, self.written), nil)
+        }
         self.csv += repeatElement(UInt8(ascii: "\n"), count: self.row - self.written.row)
         let start = self.row == self.written.row ? self.written.column : 1
         self.csv += repeatElement(UInt8(ascii: ","), count: self.column - start)

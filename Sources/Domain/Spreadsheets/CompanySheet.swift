@@ -109,7 +109,6 @@ package struct CompanySheet: Sendable {
         decimalSign: DecimalSign?,
         known: [String: Set<Value.Kind?>]
     ) {
-        let decimalSign = decimalSign ?? sheet.decimalSign
         self.source = (sheet, uses, decimalSign)
         self.warnings = sheet.origin.warnings
         let fields = uses.filter(\.isField)
@@ -124,7 +123,8 @@ package struct CompanySheet: Sendable {
             )
         }
         let signs = uses.indices.map { index in
-            decimalSign ?? DecimalSign(shownBy: sheet.rows.lazy.map { $0.cells[index] })
+            sheet.decimalSign(of: index) ?? decimalSign
+                ?? DecimalSign(shownBy: sheet.rows.lazy.map { $0.cells[index] })
         }
         let columns = uses.indices.map {
             self.column(

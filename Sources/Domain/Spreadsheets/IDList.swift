@@ -81,6 +81,7 @@ package struct IDList: Equatable, Sendable {
                 throw SheetProblem(.linesAreRecords(record.prefix(40)))
             }
             if let header = Self.header(in: rows, names, isNamed: !column.isEmpty) {
+                try source.checkSections(in: header.column, of: rows[header.row])
                 try self.readColumn(header.column, of: rows[header.row...])
                 var others = rows[header.row].cells
                 others.remove(at: header.column)
@@ -257,6 +258,13 @@ package struct IDList: Equatable, Sendable {
                 row.cells.dropFirst(header.count).contains(where: { !$0.isEmpty })
             {
                 throw SheetProblem(.moreCellsThanHeadings, row: row.number)
+            }
+            // The number of the rows above can be where their IDs are.
+            if let count = row.cells.dropFirst(column).first.flatMap({ Int($0) }),
+                count <= self.ids.count,
+                let label = row.cells.first(where: CompanyRowReader.isTotal)
+            {
+                throw SheetProblem(.rowIsTotal(label), row: row.number)
             }
             try self.add(row.cells.dropFirst(column).prefix(1), of: row)
         }

@@ -12,6 +12,8 @@ struct PrintedTable {
     private(set) var text: [UInt8]
     /// Whether a rule has marked the first row as the header.
     private(set) var isFramed = false
+    /// The number of rows that a footer states and the number above it, if some are missing.
+    private(set) var missingRows: (stated: Int, found: Int)?
 
     init(_ printed: [UInt8]) throws(SheetProblem) {
         let text = Self.withPlainFrame(printed)
@@ -35,7 +37,7 @@ struct PrintedTable {
         let columns = Columns(rule: Self.string(lines[rule]))
         let headings = columns.cells(of: Self.string(lines[header])).map(\.trimmingBlanks)
         var csv = Array("sep=,\n".utf8)
-        var hasEnded = false
+        var (hasEnded, found) = (false, 0)
         for (index, bytes) in lines.enumerated() {
             defer { csv.append(Self.lineFeed) }
             guard index == header || index > rule, !Self.isRule(bytes),
@@ -51,6 +53,14 @@ struct PrintedTable {
                 }
                 hasEnded = false
                 continue
+            }
+            if Self.isCount(line),
+                let stated = Int(line.drop { "( ".contains($0) }.prefix(while: \.isNumber))
+            {
+                if stated > found { self.missingRows = (stated, found) }
+                found = 0
+            } else if index > rule {
+                found += 1
             }
             hasEnded = hasEnded || index > rule && (!isFramed || Self.isCount(line))
             // Somebody can have added IDs below the output.

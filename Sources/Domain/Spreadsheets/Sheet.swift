@@ -28,8 +28,10 @@ package struct Sheet: Sendable {
     package private(set) var rows: [SheetRow]
     package let origin: SheetSource.Origin
 
-    /// The sign before decimals, if the format of the file settles it.
-    var decimalSign: DecimalSign? { self.origin.sheet == nil ? nil : .point }
+    /// The sign before the decimals of a column, if the format of the file settles it.
+    func decimalSign(of column: Int) -> DecimalSign? {
+        self.origin.sheet == nil || self.origin.typedColumns.contains(column) ? nil : .point
+    }
 
     static let separators = Array(",;\t|".utf8)
 
@@ -60,6 +62,9 @@ package struct Sheet: Sendable {
             guard let found = headings else {
                 guard row.number <= SheetLimits.headerRowsMax else { break }
                 (headings, headerRow) = (try Self.headings(row, columns), row.number)
+                if let index = headings?.firstIndex(where: { $0.column == columns[0].name }) {
+                    try source.checkSections(in: index, of: row)
+                }
                 continue
             }
             guard !row.isEmpty else { continue }
@@ -80,7 +85,10 @@ package struct Sheet: Sendable {
         self.headings = headings
         self.rows = rows
         try self.fill(
-            source.merges.filter { $0.rows.lowerBound > headerRow && $0.column < headings.count }
+            source.merges.filter {
+                $0.rows.lowerBound > headerRow && $0.rows.count > 1
+                    && $0.columns.lowerBound < headings.count
+            }
         )
     }
 
@@ -92,7 +100,7 @@ package struct Sheet: Sendable {
         var (index, ends): (Int, [Int: Int]) = (0, [:])
         for merge in merges.sorted(by: { $0.rows.lowerBound < $1.rows.lowerBound }) {
             guard
-                ends.updateValue(merge.rows.upperBound, forKey: merge.column) ?? 0
+                ends.updateValue(merge.rows.upperBound, forKey: merge.columns.lowerBound) ?? 0
                     < merge.rows.lowerBound
             else { throw SheetProblem(.workbookDamaged) }
             while index < numbers.count, numbers[index] < merge.rows.lowerBound { index += 1 }
@@ -100,11 +108,13 @@ package struct Sheet: Sendable {
             guard !covered.isEmpty else { continue }
             guard numbers[index] == merge.rows.lowerBound else {
                 throw SheetProblem(
-                    .mergedIntoHidden(self.headings[merge.column].text),
+                    .mergedIntoHidden(self.headings[merge.columns.lowerBound].text),
                     row: numbers[index]
                 )
             }
-            for row in covered { cells[row][merge.column] = cells[index][merge.column] }
+            for row in covered {
+                cells[row][merge.columns.lowerBound] = cells[index][merge.columns.lowerBound]
+            }
         }
         self.rows = zip(numbers, cells).map(SheetRow.init)
     }

@@ -9,6 +9,8 @@ package struct SheetSource: Equatable, Sendable {
         package var sheet: String?
         /// The warnings about the parts of the file that are left out.
         package fileprivate(set) var warnings: [Phrase] = []
+        /// The columns of a workbook with numbers that were typed as texts.
+        var typedColumns: Set<Int> = []
     }
 
     /// UTF-8.
@@ -32,6 +34,9 @@ package struct SheetSource: Equatable, Sendable {
             let printed = try PrintedTable(SheetText.utf8(bytes))
             self.text = printed.text
             self.startsWithHeader = printed.isFramed
+            if let (stated, found) = printed.missingRows {
+                self.origin.warnings = [.rowsMissing(stated, found)]
+            }
             return
         }
         var workbook = try Self.reading { () throws(Workbook.Failure) in try Workbook(bytes) }
@@ -57,11 +62,28 @@ package struct SheetSource: Equatable, Sendable {
         self.text = chosen?.csv ?? []
         self.hiddenColumns = chosen?.hiddenColumns ?? []
         self.merges = chosen?.merges ?? []
+        self.origin.typedColumns = chosen?.typedColumns ?? []
         self.origin.sheet = chosen?.name ?? ""
         if let count = chosen?.hiddenRows, count > 0 {
             self.origin.warnings.append(.hiddenRowsLeftOut(count))
         }
-        if let row = chosen?.totalRow { self.origin.warnings.append(.totalLeftOut(row)) }
+        if let rows = chosen?.totalRows, !rows.isEmpty {
+            let names = rows.prefix(10).map(String.init) + (rows.count > 10 ? ["…"] : [])
+            self.origin.warnings.append(.totalsLeftOut(names.joined(separator: ", ")))
+        }
+        if let row = chosen?.struckRow { self.origin.warnings.append(.struckRowsCount(row)) }
+    }
+
+    /// Refuses a row below a header whose cell of IDs is merged with that of another heading, as a heading of a section is.
+    func checkSections(in column: Int, of header: SheetRow) throws(SheetProblem) {
+        for merge in self.merges
+        where merge.rows.lowerBound > header.number && merge.columns.lowerBound == column
+            && header.cells.dropFirst(column + 1).prefix(merge.columns.count - 1).contains(where: {
+                !$0.isEmpty
+            })
+        {
+            throw SheetProblem(.mergedAcross, row: merge.rows.lowerBound)
+        }
     }
 
     private static func whichSheet(_ open: Workbook.Worksheet) -> SheetProblem {

@@ -68,7 +68,9 @@ package enum SheetValue {
         let scalars = text.unicodeScalars
         let isMarked =
             scalars.first.map { "<(•-".unicodeScalars.contains($0) } == true && Double(text) == nil
-        return isMarked || ["NaN", "None", "null", "undefined", "N/A"].contains(text)
+        return isMarked || ["NaN", "None", "null", "undefined", "N/A", "ID", "id"].contains(text)
+            || text.hasSuffix("...") || text.hasSuffix("…")
+            || text.hasPrefix("{") != text.hasSuffix("}")
             || !text.contains { $0.isLetter || $0.isNumber }
             || scalars.contains { !$0.isASCII && $0.properties.generalCategory == .format }
             || !allowsWords

@@ -14,6 +14,21 @@ struct IDListTests {
     }
 
     @Test(arguments: [
+        "ana\n3f2b8c1e-9d4a-4b7...": "does not look like", "{1001,1002}": "does not look like",
+        "ana\nID\nluis": "does not look like",
+        " who\n-----\n ana\n(5000 rows)": "says 5000 rows",
+    ])
+    func aDoubtIsNamed(text: String, cause: String) throws {
+        #expect(try IDList(Array(text.utf8)).warnings.contains { $0.english.contains(cause) })
+    }
+
+    @Test func aCountInTheColumnOfIDsIsRefused() {
+        #expect(throws: SheetProblem.self) {
+            try self.ids("Name,User ID\nAna,1001\nLuis,1002\nTotal,2")
+        }
+    }
+
+    @Test(arguments: [
         "ana\nluis", "\u{FEFF}ana\r\n\r\n luis \r\n", "ana, luis", "ana;luis\n", "ID\nana\nluis",
         "Name,User ID\nAna,ana\nLuis,luis", "Beta testers\n\nplan;id\nFREE;ana\n;\nPRO;luis",
         "email\tid\na@acme.com\tana\nl@acme.com\tluis", #"["ana", "luis"]"#,

@@ -6,6 +6,7 @@ from datetime import date
 
 import pytest
 from openpyxl import Workbook
+from openpyxl.styles import Font
 
 from cluster import bandera, new_name
 
@@ -86,8 +87,36 @@ def test_companies_come_from_a_workbook(organization, tmp_path):
 
 def test_a_row_of_totals_is_no_id(organization):
     book = workbook(["ID", "a", "b"], [7, 1, "=SUM(A2:B2)"], [8, 1, "=SUM(A3:B3)"], ["=SUBTOTAL(103,A2:A3)"])
-    assert any("row 4 was left out" in warning for warning in add(organization, saved(book), "total").json()["warnings"])
+    assert any("were left out: 4" in warning for warning in add(organization, saved(book), "total").json()["warnings"])
     assert included(organization, "total") == ["7", "8"]
+
+
+def test_subtotals_are_no_ids(organization):
+    rows = [7, "MX"], [8, "MX"], ["=SUBTOTAL(3,A2:A3)", "MX Count"], [9, "CO"], ["=SUBTOTAL(3,A5:A5)"], ["=AVERAGE(A$2:A$5)"]
+    assert any("4, 6, 7" in warning for warning in add(organization, saved(workbook(["ID", "region"], *rows)), "sub").json()["warnings"])
+    assert included(organization, "sub") == ["7", "8", "9"]
+
+
+def test_the_heading_of_a_section_is_refused(organization):
+    book = workbook(["ID", "name"], ["Mexico"], [7, "Ana"])
+    book.active.merge_cells("A2:B2")
+    assert "row 2: its cells are merged" in add(organization, saved(book), "section").json()["detail"]
+
+
+def test_struck_rows_are_named(organization):
+    book = workbook(["ID"], [7], [8])
+    book.active["A3"].font = Font(strike=True)
+    assert any("first in row 3" in warning for warning in add(organization, saved(book), "struck").json()["warnings"])
+
+
+def test_numbers_count_as_they_are_shown(organization, tmp_path):
+    book = workbook(["ID", "app version", "seats"], ["a", 2.1, "1.200"], ["b", 2.25, 40])
+    book.active["B2"].number_format = "0.00"
+    book.save(tmp_path / "companies.xlsx")
+    command = "company", "import", tmp_path / "companies.xlsx", "--organization", organization.name
+    bandera(*command, "--decimal-sign", "comma")
+    company = bandera("company", "list", "--organization", organization.name)["companies"][0]
+    assert company["attributes"] == {"app version": "2.10", "seats": 1200}
 
 
 def test_a_merged_cell_counts_for_each_of_its_rows(organization, tmp_path):

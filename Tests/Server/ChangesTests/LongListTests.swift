@@ -116,6 +116,17 @@ struct LongListTests {
         #expect(try self.included() == Set(ids))
     }
 
+    @Test func aColumnOfCompaniesIsNoListOfUsers() throws {
+        try self.apply(Self.ids(3))
+        let add = { (key: String) in
+            try self.admin.command("segment add \(key) -f -", input: "Company ID\nglobex").error
+        }
+        #expect(
+            try add("beta").contains("lists users, but") && add("firms").contains("lists companies")
+        )
+        #expect(try self.admin.run("segment get firms")["attribute"] == "company")
+    }
+
     @Test func aReplacementOfTheListNamesTheRulesThatStay() throws {
         try self.apply(Self.ids(3))
         let answer = try self.admin.run("segment add beta ana --only --yes")

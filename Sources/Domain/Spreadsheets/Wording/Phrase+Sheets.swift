@@ -181,9 +181,23 @@ extension Phrase {
         es:
             "se omitieron filas ocultas: {0}; para incluirlas, quita el filtro o muéstralas, y guarda"
     )
-    static let totalLeftOut = Phrase(
-        en: "row {0} was left out: it sums up the rows above",
-        es: "se omitió la fila {0}: resume las filas anteriores"
+    static let totalsLeftOut = Phrase(
+        en: "rows that sum up others were left out: {0}",
+        es: "se omitieron filas que resumen otras: {0}"
+    )
+    static let struckRowsCount = Phrase(
+        en:
+            "cells that are struck through were read too, first in row {0}: delete or hide such rows",
+        es:
+            "también se leyeron celdas tachadas, la primera en la fila {0}: elimina u oculta esas filas"
+    )
+    static let rowsMissing = Phrase(
+        en: "the footer says {0} rows, but the file has {1}: it may be cut off",
+        es: "el pie indica {0} filas, pero el archivo tiene {1}: puede estar incompleto"
+    )
+    static let mergedAcross = Phrase(
+        en: "its cells are merged into one, like the heading of a section: remove such rows",
+        es: "sus celdas están combinadas en una, como el título de una sección: quita esas filas"
     )
     static let openSheetLeftOut = Phrase(
         en: "the open sheet '{0}' was left out: it has no column id",

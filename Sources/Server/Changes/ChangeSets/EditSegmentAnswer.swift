@@ -26,8 +26,11 @@ extension EditSegmentRequest: ChangeSetRequest {
         guard known != nil || !self.isRemoval else {
             throw Status(Refusal(code: .notFound, message: .noSegmentIn(self.key, place)))
         }
+        var list = try self.list(of: known?.attribute ?? self.attribute)
         let isOfCompanies =
-            known == nil && self.attribute.isEmpty && IDList.namesCompanies(self.column)
+            known == nil && self.attribute.isEmpty
+            && IDList.namesCompanies(list?.heading ?? self.column)
+        if isOfCompanies { list = try self.list(of: "company") }
         var segment =
             known
             ?? SegmentDefinition(
@@ -38,7 +41,6 @@ extension EditSegmentRequest: ChangeSetRequest {
         guard ["", attribute].contains(self.attribute) else {
             throw .invalid(.segmentHasAttribute(self.key, attribute))
         }
-        let list = try self.list(of: segment.attribute)
         var seen: Set<[UInt8]> = []
         let ids = context.directory(of: self.organization).ids(
             for: self.ids + (list?.ids ?? []),
@@ -78,6 +80,9 @@ extension EditSegmentRequest: ChangeSetRequest {
             draft.warnings = [.addressesAsUsers]
         }
         if isOfCompanies { draft.warnings = [.listsCompanies(self.key)] }
+        if let list, segment.attribute.isEmpty, IDList.namesCompanies(list.heading) {
+            draft.warnings.append(.companiesAsUsers(self.key, list.heading))
+        }
         draft.warnings += list?.warnings ?? []
         if self.isRemoval {
             let absent = seen.subtracting((known?.included ?? []).lazy.map { Array($0.utf8) })

@@ -37,6 +37,11 @@ extension Phrase {
         es:
             "el segmento {0} contiene empresas, como indica su columna, e incluye a todos sus usuarios"
     )
+    static let companiesAsUsers = Phrase(
+        en: "segment {0} lists users, but the column is '{1}': put companies into a new segment",
+        es:
+            "el segmento {0} contiene usuarios, pero la columna es '{1}': pon las empresas en un segmento nuevo"
+    )
     static let addressesAsUsers = Phrase(
         en:
             "these addresses are compared with the user's ID; if contexts have them as 'email', undo this and use that attribute (--attribute email)",
