@@ -52,6 +52,10 @@ package final class SimulatedNode {
     var isLost = false
     /// A byte of its disk was changed: it may refuse what it finds.
     var isDamaged = false
+    /// Its disk was told to drop or misplace a write, which can leave no trace.
+    var losesWrites = false
+    /// When it last heard of a peer or needed none, and its longest election timeout since.
+    var silence = (start: Tick(0), timeout: UInt64(0))
     /// Its disk was replaced by an older copy: whoever remembers more of it must refuse it.
     var isOlderCopy = false
     var olderCopy: DiskCopy?

@@ -186,7 +186,9 @@ extension SimulatedWorld {
         }
         self.note("the disk of node \(node.id) is damaged")
         node.isDamaged = true
-        switch self.draw(0...3) {
+        let way = self.draw(0...3)
+        if [0, 2].contains(way) { node.losesWrites = true }
+        switch way {
         case 0: node.disk.fail(.write, with: .misdirected)
         case 1: node.disk.fail(.write, with: .flipped)
         case 2: node.disk.fail(.write, with: .lost)

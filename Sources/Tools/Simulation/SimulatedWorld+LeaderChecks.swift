@@ -4,7 +4,7 @@ internal import Replica
 
 /// The checks of what only a leader does.
 extension SimulatedWorld {
-    /// A leader whose disk hangs gives up, and a transfer ends one way or the other.
+    /// A leader whose disk hangs or who hears nobody gives up, and a transfer ends one way or the other.
     func checkLeader(_ node: SimulatedNode) {
         let tick = node.tick(at: self.now)
         guard node.seen.role == .leader else {
@@ -12,6 +12,13 @@ extension SimulatedWorld {
             return
         }
         let core = self.parameters.core
+        let voters = node.configuration?.quorum.incoming.voters
+        if voters == [node.id] || node.seenBefore.role != .leader { node.silence.start = tick }
+        node.silence.timeout = max(node.silence.timeout, node.seen.electionTimeoutMax)
+        self.invariants.require(
+            tick <= node.silence.start + 2 * node.silence.timeout,
+            "\(node.id) leads at \(tick), and has heard nobody since \(node.silence.start)"
+        )
         if let oldest = node.handedOverAt.first {
             self.invariants.require(
                 tick < oldest + core.storageStallMax + core.heartbeatInterval,

@@ -30,7 +30,7 @@ extension SimulatedWorld {
         do throws(StorageError) {
             let mistake = try node.start(plan)
             if let mistake {
-                guard node.isDamaged else {
+                guard node.losesWrites else {
                     self.invariants.fail(mistake)
                     return
                 }
@@ -154,6 +154,7 @@ extension SimulatedWorld {
             let tick = node.tick(at: self.now)
             let wallTime = node.wallTime(at: self.now)
             let sender = self.nodes[parcel.from].id
+            node.silence = (tick, node.seen.electionTimeoutMax)
             if self.measure(batch, from: sender, at: node) { return }
             self.checkingAcknowledgements(batch, from: sender, to: node) {
                 self.input(parcel.to) {

@@ -169,6 +169,6 @@ extension MutantTable {
                 precondition(position.index > self.commit || Mutation.is(.olderSnapshotRegresses))
                 """
             )
-        ),
+        ).missed,
     ]
 }

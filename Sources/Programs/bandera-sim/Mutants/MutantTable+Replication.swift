@@ -45,7 +45,7 @@ extension MutantTable {
                 self.commit = max(self.commit, min(request.commit, known))
                 """
             )
-        ),
+        ).missed,
         Mutant(
             "heartbeatCommitsUnverified",
             "A heartbeat commits whatever the follower has.",

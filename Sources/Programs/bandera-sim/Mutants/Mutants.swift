@@ -21,7 +21,7 @@ extension BanderaSim {
         var all = false
 
         @Option(
-            help: "How many seeds each one gets, from 1 on. (default: 1000 clusters or 100 teams)"
+            help: "How many seeds each one gets, from 1 on. (default: 5000 clusters or 100 teams)"
         )
         var seeds: UInt64?
 
@@ -98,7 +98,7 @@ extension BanderaSim {
         }
 
         private func seeds(ofTeams areTeams: Bool) -> UInt64 {
-            self.seeds ?? (areTeams ? 100 : 1_000)
+            self.seeds ?? (areTeams ? 100 : 5_000)
         }
 
         private func root() throws -> String {
