@@ -63,7 +63,7 @@ struct ScheduleTrial {
         let known = self.other.listedUsers(in: base, as: false, among: crowd)
         // A list that has become a rule keeps its place behind a scheduled stop.
         let behind =
-            base.targeting.rules.contains(where: \.isMovedList)
+            base.hasMovedLists
             ? self.scheduled.flatMap(\.stoppedUsers) : []
         // A schedule that names a company which is on already has no edit that could outlast its new share.
         let repeated = self.scheduled.filter { $0.request.isOn && self.other.share < .all }

@@ -230,7 +230,7 @@ struct SourceElementTests {
         #expect(try self.served("u --attribute os=ios", "u --role GUEST") == [true, false])
     }
 
-    @Test(arguments: [25, 100]) func aRolloutIsNotWrittenForTheGroupOfAPilot(share: Int) throws {
+    @Test(arguments: [25, 100]) func aRolloutIsForEverybodyBesideAPilot(share: Int) throws {
         let commit = { (share: Int) in
             let file =
                 "flags: [{key: pay, enabled: true, status: active, rollout_percentage: \(share)}]"
@@ -238,8 +238,13 @@ struct SourceElementTests {
         }
         _ = try commit(0)
         try self.admin.run("flag on pay --plan A")
-        #expect(try commit(share).contains("the share of another group"))
-        #expect(try self.admin.flag("pay")["rollout_percentage"] == 100)
+        _ = try commit(share)
+        let users = (0..<20).map { "u\($0)" }
+        #expect(try users.allSatisfy { try self.served("\($0) --plan A") == [true] })
+        #expect(
+            try Set(users.flatMap { try self.served($0) })
+                == (share == 100 ? [true] : [true, false])
+        )
     }
 
     @Test func aPlanThatTheFilesRemoveEndsAlsoIfOthersChoseAllPlans() throws {

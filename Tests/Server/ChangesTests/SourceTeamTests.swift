@@ -155,6 +155,83 @@ struct SourceTeamTests {
         #expect(try self.isOn("plan2") && !self.isOn("plan3") && !self.isOn("plan1", in: "MX"))
     }
 
+    @Test func aComparisonHasTheWarningsInItsJSON() throws {
+        try self.commit([])
+        try self.admin.run("flag off pay")
+        let file = "flags: [{key: pay, enabled: true, status: active}]"
+        let warnings = try ["diff", "apply"].map {
+            try self.git.outcome("\($0) -f - -o json", input: file).json["warnings"]
+        }
+        #expect(warnings[0] == warnings[1] && warnings[0].array.count == 1)
+    }
+
+    /// The number of 30 users who get the flag.
+    private func count(_ options: String) throws -> Int {
+        try (0..<30).count {
+            try self.admin.run("evaluate pay --user u\($0) \(options)")["value"] == true
+        }
+    }
+
+    @Test(
+        arguments: [
+            "--role QA", "10% --role QA", "--plan C", "10% --plan C", "--if os=ios",
+            "30% --everybody",
+        ],
+        [(["A"], 100), (["A"], 40), ([], 0)] as [([String], Int)]
+    )
+    func theGroupOfTheFilesIsOneAmongThoseOfOthers(
+        command: String,
+        first: (plans: [String], share: Int)
+    ) throws {
+        let commit = { (plans: [String], share: Int) in
+            var file = FlagFile()
+            file.fields["target_plans"] = JSON(plans.map { "\($0)" })
+            file.fields["rollout_percentage"] = JSON(integerLiteral: share)
+            try self.commit(file)
+        }
+        let users = ["--plan A", "--plan B", "--plan D", "--plan C --role QA --attribute os=ios"]
+        try commit(first.plans, first.share)
+        try self.admin.run("flag on pay \(command)")
+        let start = try users.map(self.count)
+        // The rollout of a flag for everybody is one value, which the files change like any other.
+        guard !first.plans.isEmpty || !command.hasSuffix("everybody") else { return }
+        let theirs = [start[2], start[2], start[2], start[3]]
+        for (plans, share) in [
+            (["A", "B"], 100), (["A"], 0), (["B"], 100), ([], 100), (first.plans, first.share),
+        ] {
+            guard !plans.isEmpty || share == 0 || !command.hasSuffix("everybody") else { continue }
+            try commit(plans, share)
+            let expected = zip(["A", "B", "D", "C"], theirs).map { plan, count in
+                share == 100 && (plans.isEmpty || plans.contains(plan)) ? 30 : count
+            }
+            let isRevert = plans == first.plans && share == first.share
+            #expect(try users.map(self.count) == (isRevert ? start : expected), "\(plans) \(share)")
+        }
+    }
+
+    @Test func theGroupOfTheFilesFollowsTheirVariation() throws {
+        var file = FlagFile()
+        let variations = JSON(["a", "b", "c"].map { ["name": $0, "value": $0] } as [JSON])
+        file.fields.merge([
+            "target_plans": ["A"], "rollout_percentage": 100, "variations": variations,
+            "on_variation": "a", "off_variation": "c",
+        ]) { $1 }
+        try self.commit(file)
+        try self.admin.run("flag on pay 10% --plan B")
+        file.fields["on_variation"] = "b"
+        try self.commit(file)
+        #expect(try self.admin.run("evaluate pay --user u --plan A")["value"] == "b")
+    }
+
+    @Test func anIgnoredRolloutGivesNoGroupTheShareOfAnother() throws {
+        var file = FlagFile()
+        file.fields.merge(["target_plans": ["A"], "ignore": ["state"]]) { $1 }
+        try self.commit(file, "")
+        try self.admin.run("flag on pay 100%")
+        try self.admin.run("flag on pay 10% --plan B")
+        #expect(try self.commit(file, "")["state"] == "unchanged" && self.count("--plan A") == 30)
+    }
+
     @Test func aFirstGroupLimitsNoRuleOfTheFiles() throws {
         try self.commit([])
         try self.admin.run("flag on pay --plan plan1")
@@ -176,15 +253,17 @@ struct SourceTeamTests {
         #expect(try self.isOn("company2") && self.isOn("role1") && !self.isOn("plan2"))
     }
 
-    @Test func anEditOfARuleWritesNoRolloutForAnotherGroup() throws {
+    @Test func aRuleAndARolloutArriveTogetherBesideOtherGroups() throws {
         var file = FlagFile()
         try self.commit(file)
         try self.admin.run("flag on pay 10% --plan A")
         try self.admin.run("flag on pay --role QA")
         file.fields["rollout_percentage"] = 60
         file.add("role1")
-        #expect(try self.commit(file)["warnings"].description.contains("another group"))
-        #expect(try self.admin.flag("pay")["rollout_percentage"] == 10 && self.isOn("role1"))
+        let share = try self.count("--plan A")
+        try self.commit(file)
+        #expect(try self.admin.flag("pay")["rollout_percentage"] == 60 && self.isOn("role1"))
+        #expect(try self.count("--plan A") == self.count("") && self.count("") > share)
     }
 
     /// The team of every third seed leaves the rules to people, and that of the next puts exports into git.

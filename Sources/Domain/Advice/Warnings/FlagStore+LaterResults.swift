@@ -4,6 +4,9 @@ package import Flags
 
 /// A change can make a schedule reach users that its own review did not show: "enable" today, after "100 % on Monday".
 extension FlagStore {
+    /// A schedule with its impacts after those before it, and the groups that it raises.
+    private typealias ScheduledImpact = (set: ChangeSet, impacts: [FlagImpact], raised: [Phrase])
+
     /// The schedules whose results are compared.
     private static let comparedSchedulesMax = 10
 
@@ -53,39 +56,41 @@ extension FlagStore {
         let open = Set(results.dropLast().filter { $0.set.state == .proposed }.map(\.set.id))
             .filter { $0 <= before.applied }
         guard !open.isEmpty else { return warnings }
-        let (alone, known) = (
-            self.scheduledImpacts(about: related, in: organization, for: reader, without: open),
-            results + earlier
-                + before.scheduledImpacts(
-                    about: related,
-                    in: organization,
-                    for: reader,
-                    without: open
-                )
-        )
+        let alone = [self, before].map {
+            $0.scheduledImpacts(about: related, in: organization, for: reader, without: open)
+        }
         return warnings
-            + alone.filter { !blocked.contains($0.set.id) }.flatMap { set, impacts, _ in
-                let isNew = set.id > before.applied
+            + alone[0].filter { !blocked.contains($0.set.id) }.flatMap { result in
+                let isNew = result.set.id > before.applied
+                let known = (results + earlier + alone[1]).filter { $0.set.id == result.set.id }
                 let told =
-                    known.filter { $0.set.id == set.id }.flatMap(\.impacts)
+                    known.flatMap(\.impacts)
                     + (isNew ? planned.impacts + planned.eventualGains : [])
-                return impacts.filter { $0.gain != .nobody }.texts(beyond: told).map { text in
-                    let result = Phrase.withoutProposals(
-                        open.sorted().map(\.description).joined(separator: ", "),
-                        text
-                    )
-                    return isNew ? result : .laterResult(set.name(show: show), result)
+                return Self.gains(of: result, without: open, beyond: told).map {
+                    isNew ? $0 : .laterResult(result.set.name(show: show), $0)
                 }
             }
     }
 
-    /// The first schedules that change or use some objects, each with its impacts after those before it, and the groups that it raises.
+    /// A sentence for each gain by a schedule that comes only if some proposals stay unapproved.
+    private static func gains(
+        of result: ScheduledImpact,
+        without proposals: Set<Revision>,
+        beyond told: [FlagImpact]
+    ) -> [Phrase] {
+        let names = proposals.sorted().map(\.description).joined(separator: ", ")
+        return result.impacts.filter { $0.gain != .nobody }.texts(beyond: told).map {
+            .withoutProposals(names, $0)
+        }
+    }
+
+    /// The first schedules that change or use some objects.
     private func scheduledImpacts(
         about objects: Set<ChangedObject>,
         in organization: String,
         for reader: Authority,
         without skipped: Set<Revision> = []
-    ) -> [(set: ChangeSet, impacts: [FlagImpact], raised: [Phrase])] {
+    ) -> [ScheduledImpact] {
         var outlook = Outlook(self)
         return self.schedules(of: organization, about: objects).prefix(Self.comparedSchedulesMax)
             .compactMap { id in

@@ -148,7 +148,7 @@ struct WaitingMerge: Sendable {
             )
         else { return true }
         let result = after.stating(parts, of: set)
-        if set.isSwitch, result.targeting.rules.contains(where: \.isMovedList),
+        if set.isSwitch, result.hasMovedLists,
             self.store.listsCompanyInVain(result, of: set.organization, after: after, since: before)
         {
             return false

@@ -12,6 +12,7 @@ struct ElementMerge {
     ///
     /// - Parameters:
     ///   - flag: `nil` for a segment.
+    ///   - group: the group of the files, if the flag has others.
     ///   - digests: the lists that both have changed, as they were.
     ///   - kept: the units that are not written.
     ///   - statesGroups: whether the files have groups in their rules, as an export can.
@@ -19,6 +20,7 @@ struct ElementMerge {
         _ file: ObjectFields,
         into live: ObjectFields,
         of flag: Flag?,
+        group: FileGroup?,
         since digests: [String: ListDigest],
         keeping kept: some Sequence<String>,
         statesGroups: Bool
@@ -43,7 +45,12 @@ struct ElementMerge {
             if isContested { contested.append(name) }
         }
         guard
-            let result = try? Self.merged([mine, live, base], of: flag, statesGroups: statesGroups)
+            let result = try? Self.merged(
+                [mine, live, base],
+                of: flag,
+                group: group,
+                statesGroups: statesGroups
+            )
         else { return nil }
         self.document = result.document
         self.contested = (result.sharesUsers ? Array(digests.keys) : contested).sorted()
@@ -53,6 +60,7 @@ struct ElementMerge {
     private static func merged(
         _ versions: [ObjectFields],
         of flag: Flag?,
+        group: FileGroup?,
         statesGroups: Bool
     ) throws -> (document: Value, sharesUsers: Bool)? {
         guard var flag else {
@@ -73,9 +81,28 @@ struct ElementMerge {
         }
         var audience: Audience?
         let hasWeights = flag.phase != nil || !flag.targeting.weights.isEmpty
-        if flag.hasGroupRules, !flag.audience.isEverybody {
+        if let group {
+            guard
+                let lists = flag.audience(
+                    merging: all[0].audience,
+                    into: group.audience,
+                    since: all[2].audience
+                )
+            else { return nil }
+            flag = group.flag(
+                with: lists,
+                at: all[0].rollout == all[2].rollout ? group.share : all[0].rollout
+            )
+            // The audience also limits the rules of the files, so it stays for them, as a group without users.
+            if !flag.with(all[0]).givesByRule { all[0].audience = all[2].audience }
+            (all[0].rollout, all[2].rollout) = (.none, .none)
+        } else if flag.hasGroupRules, !flag.audience.isEverybody {
             // An audience before groups is none of them, so its lists are merged alone.
-            audience = flag.audience(merging: all[0].audience, since: all[2].audience)
+            audience = flag.audience(
+                merging: all[0].audience,
+                into: flag.audience,
+                since: all[2].audience
+            )
             guard audience != nil else { return nil }
             (all[0].audience, all[2].audience) = (flag.audience, flag.audience)
         } else if hasWeights, flag.release == nil, flag.hasMovedAudience,
@@ -84,7 +111,11 @@ struct ElementMerge {
             // The same for the users that weights divide, who stay one group.
             var groups = FlagGroups(flag)
             guard groups.isExact,
-                let lists = flag.audience(merging: all[0].audience, since: all[2].audience)
+                let lists = flag.audience(
+                    merging: all[0].audience,
+                    into: flag.rolloutAudience,
+                    since: all[2].audience
+                )
             else { return nil }
             groups.rolloutAudience = lists
             (flag, all[0].audience) = (groups.stored(), all[2].audience)
@@ -99,9 +130,12 @@ struct ElementMerge {
                 if keepsShare { all[index].rollout = share }
             }
         }
-        let merge = FlagMerge(mine: all[0], theirs: flag, base: all[2])
+        let merge = FlagMerge(mine: all[0], theirs: flag, base: all[2], addsGroups: group != nil)
         guard merge.conflicts.isEmpty || merge.hasBothEdits else { return nil }
-        var merged = flag.with(merge.merged)
+        var merged = flag.with(flag.carryingGroups(into: merge.merged))
+        if let rule = group?.rule, let index = merged.targeting.rules.firstIndex(of: rule) {
+            merged.targeting.rules[index].serve = .variation(merged.onVariation)
+        }
         if merge.hasBothEdits { merged.keepStoppedIDs(of: flag, since: flag.with(all[2])) }
         // A merge that has moved the audience to the rules leaves none to replace.
         if let audience, audience != flag.audience {
@@ -114,9 +148,12 @@ struct ElementMerge {
 }
 
 extension Flag {
-    /// Its audience, wherever that is stored, with another edit of it; `nil` if they conflict.
-    fileprivate func audience(merging mine: Audience, since base: Audience) -> Audience? {
-        let own = self.audience.isEverybody ? self.rolloutAudience : self.audience
+    /// The merge of two edits of an audience; `nil` if they conflict.
+    fileprivate func audience(
+        merging mine: Audience,
+        into own: Audience,
+        since base: Audience
+    ) -> Audience? {
         let lists = [mine, own, base].map { audience in
             var bare = self.definition
             (bare.audience, bare.targeting.rules) = (audience, [])

@@ -98,7 +98,7 @@ struct ObjectMerge {
     private var movesOtherShare: Bool {
         guard let base, let change, !self.overwrites, self.object.kind == .flag,
             [self.live, self.wanted].allSatisfy({ $0[ObjectFields.existence] != nil }),
-            !base.matches(Self.rollout, in: self.file), self.view?.share == nil
+            !base.matches(Self.rollout, in: self.file), self.view?.group == nil
         else { return false }
         // Rules that no files have stated store the groups of others, also if the files edit their own.
         let rules = Flag.Field.rules.rawValue
@@ -201,6 +201,7 @@ struct ObjectMerge {
                 wanted,
                 into: live,
                 of: flag,
+                group: self.view?.group,
                 since: digests,
                 keeping: self.causes.keys.filter(isOwn),
                 statesGroups: !FileForm(of: self.file).hasAudience

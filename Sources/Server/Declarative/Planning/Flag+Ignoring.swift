@@ -38,7 +38,7 @@ extension Flag {
 
     /// The flag without some kinds of lists; of its rules, only the exceptions go before new lists.
     func without(_ fields: FieldSet<Field>) -> Flag {
-        guard !fields.isEmpty else { return self }
+        guard !fields.isDisjoint(with: Self.listFields) else { return self }
         var flag = self
         flag.removeFromMovedLists { _, origin, _ in fields.contains(origin) }
         if fields.contains(.overrides) { flag.targeting.overrides = [] }

@@ -19,6 +19,7 @@ enum ApplyRendering {
     static func comparison(
         _ steps: [ApplyStep],
         with subject: String,
+        notes: [String] = [],
         drift: [FileDrift] = []
     ) -> Document {
         let text =
@@ -37,6 +38,7 @@ enum ApplyRendering {
                 json.endObject()
             }
             if !drift.isEmpty { json.member("drift", drift) }
+            if !notes.isEmpty { json.member("warnings", notes) }
             json.endObject()
         }
     }

@@ -14,7 +14,7 @@ struct DiffCommand: AsyncParsableCommand {
             failed. For 2, 4 and 5 see 'bandera help'.
 
             JSON fields: changes (action, kind, environment, subject, differences (path, before, after)), \
-            and drift as for 'bandera apply'. Drift does not count as a change.
+            and warnings and drift as for 'bandera apply'. Drift does not count as a change.
             """
     )
 
@@ -64,7 +64,10 @@ struct DiffCommand: AsyncParsableCommand {
         drift: [FileDrift]
     ) -> (document: Document, isDifferent: Bool) {
         guard self.markdown else {
-            return (ApplyRendering.comparison(steps, with: subject, drift: drift), !steps.isEmpty)
+            return (
+                ApplyRendering.comparison(steps, with: subject, notes: notes, drift: drift),
+                !steps.isEmpty
+            )
         }
         let text = ApplyRendering.markdown(steps, with: subject, notes: notes, drift: drift)
         return (Document(text: text, jsonText: "null"), !steps.isEmpty)
