@@ -19,13 +19,14 @@ enum ApplyRendering {
     static func comparison(
         _ steps: [ApplyStep],
         with subject: String,
-        notes: [String] = [],
+        warnings: [String] = [],
+        effects: [UserEffect] = [],
         drift: [FileDrift] = []
     ) -> Document {
         let text =
             steps.isEmpty
             ? "\(self.nothing(besides: drift)) in \(subject)"
-            : self.changes(steps, isVerbose: true).text
+            : self.changes(steps, isVerbose: true).text + effects.gains.lines
         return Document(text: text) { json in
             json.beginObject()
             json.members("changes", steps) { step, json in
@@ -38,7 +39,8 @@ enum ApplyRendering {
                 json.endObject()
             }
             if !drift.isEmpty { json.member("drift", drift) }
-            if !notes.isEmpty { json.member("warnings", notes) }
+            if !warnings.isEmpty { json.member("warnings", warnings) }
+            if !effects.isEmpty { json.member("effects", effects) }
             json.endObject()
         }
     }

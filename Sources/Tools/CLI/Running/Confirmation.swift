@@ -75,6 +75,9 @@ extension [UserEffect] {
         self.filter { $0.kind == ChangeImpact.Note.Kind.loss.rawValue }.map(\.message)
     }
 
+    /// Those about users who gain one.
+    var gains: [UserEffect] { self.filter { $0.kind == ChangeImpact.Note.Kind.gain.rawValue } }
+
     /// Those that the reader of standard output has not seen as warnings.
     var untold: [UserEffect] {
         let told = StandardStreams.areJoined ? Invocation.current.warnings.withLock { $0 } : []

@@ -14,7 +14,7 @@ struct DiffCommand: AsyncParsableCommand {
             failed. For 2, 4 and 5 see 'bandera help'.
 
             JSON fields: changes (action, kind, environment, subject, differences (path, before, after)), \
-            and warnings and drift as for 'bandera apply'. Drift does not count as a change.
+            and warnings, effects and drift as for 'bandera apply'. Drift does not count as a change.
             """
     )
 
@@ -41,7 +41,8 @@ struct DiffCommand: AsyncParsableCommand {
                 return self.result(
                     answer.steps,
                     in: answer.subject,
-                    notes: answer.warnings + answer.effects.losses,
+                    warnings: answer.warnings,
+                    effects: answer.effects,
                     drift: answer.drift
                 )
             }
@@ -51,7 +52,8 @@ struct DiffCommand: AsyncParsableCommand {
             return self.result(
                 plan.steps,
                 in: plan.files.merged.subject,
-                notes: plan.forecast + plan.warnings + effects.losses,
+                warnings: plan.forecast + plan.warnings,
+                effects: effects,
                 drift: plan.drift
             )
         }
@@ -60,15 +62,21 @@ struct DiffCommand: AsyncParsableCommand {
     private func result(
         _ steps: [ApplyStep],
         in subject: String,
-        notes: [String],
+        warnings: [String],
+        effects: [UserEffect],
         drift: [FileDrift]
     ) -> (document: Document, isDifferent: Bool) {
         guard self.markdown else {
-            return (
-                ApplyRendering.comparison(steps, with: subject, notes: notes, drift: drift),
-                !steps.isEmpty
+            let document = ApplyRendering.comparison(
+                steps,
+                with: subject,
+                warnings: warnings,
+                effects: effects,
+                drift: drift
             )
+            return (document, !steps.isEmpty)
         }
+        let notes = warnings + effects.losses + effects.gains.map(\.message)
         let text = ApplyRendering.markdown(steps, with: subject, notes: notes, drift: drift)
         return (Document(text: text, jsonText: "null"), !steps.isEmpty)
     }
