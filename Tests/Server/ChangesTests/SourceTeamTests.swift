@@ -209,6 +209,101 @@ struct SourceTeamTests {
         }
     }
 
+    @Test(
+        arguments: [
+            ("--plan A", [], 25, [100, 25]), ("--plan A", ["A", "B"], 25, [100, 25]),
+            ("--plan A", ["B"], 25, [0, 25]),
+            ("25% --everybody", ["A"], 100, [100, 25]), ("25% --plan A,B", ["A"], 100, [100, 25]),
+            ("25% --plan A,B", ["A"], 0, [0, 0]),
+        ] as [(String, [String], Int, [Int])]
+    )
+    func noUsersOfOneSideGetTheLargerShareOfTheOther(
+        command: String,
+        plans: [String],
+        share: Int,
+        shares: [Int]
+    ) throws {
+        var file = FlagFile()
+        file.fields.merge(["target_plans": ["A"], "rollout_percentage": 25]) { $1 }
+        try self.commit(file)
+        let counts = [0: 0, 25: try self.count("--plan A"), 100: 30]
+        try self.admin.run("flag on pay \(command)")
+        file.fields["target_plans"] = JSON(plans.map { "\($0)" })
+        file.fields["rollout_percentage"] = JSON(integerLiteral: share)
+        try self.commit(file)
+        #expect(try ["--plan A", "--plan B"].map(self.count) == shares.map { counts[$0] })
+    }
+
+    @Test func aMergedScheduleDoesNotComeEarly() throws {
+        var file = FlagFile()
+        file.fields.merge(["target_plans": ["A"], "rollout_percentage": 100, "ignore": ["state"]]) {
+            $1
+        }
+        try self.commit(file, "")
+        try self.admin.run("flag on pay --if os=ios")
+        try self.commit(file, "--at 1h")
+        try self.admin.run("flag rollout pay 50")
+        #expect(try self.commit(file, "")["drift"].each("cause") == ["scheduled"])
+        #expect(try self.count("--attribute os=ios") == 30)
+    }
+
+    @Test(arguments: [[], ["B"]] as [JSON]) func theFilesNarrowTheirAudienceToAPilot(
+        plans: JSON
+    ) throws {
+        var file = FlagFile()
+        file.fields.merge(["target_plans": plans, "rollout_percentage": 80, "ignore": ["state"]]) {
+            $1
+        }
+        try self.commit(file)
+        try self.admin.run("flag on pay --plan A")
+        file.fields["target_plans"] = ["A"]
+        try self.commit(file)
+        #expect(try ["--plan A", "--plan B"].map(self.count) == [30, 0])
+    }
+
+    @Test func anIgnoredRolloutWidensNoPilot() throws {
+        var file = FlagFile()
+        file.fields.merge(["target_plans": ["A"], "rollout_percentage": 20, "ignore": ["state"]]) {
+            $1
+        }
+        try self.commit(file)
+        let count = try self.count("--plan A")
+        try self.admin.run("flag update pay --target-plans A,B")
+        try self.admin.run("flag on pay --plan A")
+        file.fields["target_plans"] = ["A", "C"]
+        try self.commit(file)
+        #expect(try ["--plan A", "--plan B", "--plan C"].map(self.count) == [30, count, count])
+    }
+
+    @Test func anAudienceLimitsNoIgnoredGroup() throws {
+        var file = FlagFile()
+        file.fields.merge(["target_plans": ["A"], "rollout_percentage": 25, "ignore": ["rules"]]) {
+            $1
+        }
+        try self.commit(file)
+        try self.admin.run("flag on pay --plan C")
+        let count = try self.count("--plan A")
+        for plans in [["A", "B"], ["A"]] as [JSON] {
+            file.fields["target_plans"] = plans
+            try self.commit(file)
+            #expect(
+                try ["--plan B", "--plan C"].map(self.count) == [plans == ["A"] ? 0 : count, 30]
+            )
+        }
+    }
+
+    @Test func aComparisonNamesTheUsersWhoGain() throws {
+        try self.commit([])
+        let file = "flags: [{key: pay, enabled: true, status: active, rollout_percentage: 100}]"
+        for form in ["-o table", "-o json", "--markdown"] {
+            #expect(
+                try self.git.outcome("diff -f - \(form)", input: file).output.contains(
+                    "all users get flag pay"
+                )
+            )
+        }
+    }
+
     @Test func theGroupOfTheFilesFollowsTheirVariation() throws {
         var file = FlagFile()
         let variations = JSON(["a", "b", "c"].map { ["name": $0, "value": $0] } as [JSON])

@@ -72,8 +72,9 @@ struct ProtectedChanges: Sendable {
             if let time, let at = stored.set.at, at <= time { continue }
             for part in stored.parts where self.searches[part.object] != nil {
                 for command in part.command.singleChanges {
+                    guard let file = self.searches[part.object]?.wanted else { continue }
                     self.searches[part.object]?.take(
-                        context.store.statingAudience(command),
+                        context.store.stating(command, like: file),
                         of: stored.set.id
                     )
                 }
@@ -264,7 +265,7 @@ private struct Search {
 
 extension FlagStore {
     /// A command as a file would state it: with the new lists of the rollout's group as its audience, although rules store them.
-    fileprivate func statingAudience(_ command: Command) -> Command {
+    fileprivate func stating(_ command: Command, like file: ObjectFields) -> Command {
         guard case .updateFlag(let place, let key, var patch) = command, patch.hasGroupRules,
             let present = self.flag(place, key)?.flag
         else { return command }
@@ -279,6 +280,15 @@ extension FlagStore {
         }
         (patch.plans, patch.roles) = (stated(\.plans), stated(\.roles))
         (patch.companies, patch.regions) = (stated(\.companies), stated(\.regions))
+        // Rules that only store the audience of the file are no difference from it.
+        let arranged = FileForm(of: file).arranging(flag)
+        if ObjectFields(arranged.definition.document).differing(from: file).isDisjoint(
+            with: ObjectFields.audienceNames
+        ),
+            flag.audience != arranged.audience
+        {
+            patch.rules?.removeAll(where: \.isRolloutCondition)
+        }
         return .updateFlag(place, key, patch)
     }
 }

@@ -19,18 +19,19 @@ struct FileGroup {
     /// Those of the flag, without its audience.
     private let groups: FlagGroups
     private let place: Place
+    /// The audience that the files give it, and their share unless they leave that to others.
+    private let wanted: (audience: Audience, share: RolloutPercentage?)
 
-    /// `nil` if the flag's audience and rollout are that group alone, or if its groups cannot be edited one by one.
+    /// `nil` if a merge of the audience and of the rollout is enough, or if the flag's groups cannot be edited one by one.
     ///
     /// - Parameters:
     ///   - stated: the audiences that the group can have, the latest first.
-    ///   - wanted: the audience that the files give it.
     ///   - isStated: whether files have written a rule.
     ///   - hasStatedShare: whether the flag's rollout is the one of those files.
     init?(
         in flag: Flag,
         stated: [Audience],
-        wanted: Audience,
+        wanted: (audience: Audience, share: RolloutPercentage?),
         isStated: (Rule) -> Bool,
         hasStatedShare: Bool
     ) {
@@ -52,13 +53,21 @@ struct FileGroup {
         }
         // Others can have edited the lists of the group, or replaced them.
         let (lists, rest) = groups.main.condition.audienceAndRest
-        let isEdited = rest.isEmpty && (hasStatedShare || lists.sharesEntry(with: stated[0]))
+        let overlaps = rest.isEmpty && lists.sharesEntry(with: stated[0])
+        let isEdited = overlaps || rest.isEmpty && hasStatedShare
+        // Without a share in the files, nothing tells their group from a pilot within the rollout.
+        let exact = overlaps && wanted.share == nil ? nil : places.first
         (self.place, self.audience) =
-            places.first ?? (isEdited ? (.main, lists) : (.absent, wanted))
-        guard
-            self.place != .main || flag.hasGroupRules
-                || flag.audience.isEverybody && !pilots.isEmpty
-        else { return nil }
+            exact ?? (isEdited ? (.main, lists) : (.absent, wanted.audience))
+        if self.place == .main, !flag.hasGroupRules, !flag.audience.isEverybody || pilots.isEmpty {
+            // One side can have named more users, and the other a larger share.
+            let (present, share) = (self.audience.clauses, wanted.share ?? flag.rollout)
+            let crosses =
+                share < flag.rollout
+                ? !hasStatedShare && !wanted.audience.clauses.implies(present)
+                : share > flag.rollout && !stated.contains { present.implies($0.clauses) }
+            guard crosses else { return nil }
+        }
         self.share =
             switch self.place {
             case .main: groups.main.share
@@ -66,10 +75,54 @@ struct FileGroup {
             case .rule: .all
             case .absent: .none
             }
-        (self.flag, self.groups) = (flag, groups)
+        (self.flag, self.groups, self.wanted) = (flag, groups, wanted)
     }
 
-    var isMain: Bool { self.place == .main }
+    /// The group of a source's last files, or of those before if the last still wait.
+    init?(in flag: Flag, for item: DesiredState.PlacedFlag, after base: SourceRecord) {
+        let file = item.fields
+        let known =
+            flag.items(standingFor: Flag.Field.plans.rawValue)
+            + flag.audience.clauses.flatMap(\.values)
+        let stated = [base.hashes, base.hashes.merging(base.earlier) { $1 }].compactMap { hashes in
+            var lists: [String: Value] = [:]
+            for name in ObjectFields.audienceNames {
+                guard let digest = base.list(hashed: hashes[name]) else { return Audience?.none }
+                lists[name] = .array(
+                    digest.base(of: file.lists[name] ?? [], [], elsewhere: known).list
+                )
+            }
+            var definition = flag.definition
+            (try? FlagPatch(document: .object(of: lists)))?.fill(&definition)
+            return definition.audience
+        }
+        guard !stated.isEmpty, let rules = base.list(hashed: base.hashes[Flag.Field.rules.rawValue])
+        else { return nil }
+        let keys = Set(rules.entries.map(\.key))
+        self.init(
+            in: flag,
+            stated: stated,
+            wanted: (
+                item.definition.audience,
+                item.ignored.contains(.rollout) ? nil : item.definition.rollout
+            ),
+            isStated: { keys.contains(ListElement.all(in: [$0.document])[0].key) },
+            hasStatedShare: base.matches(
+                Flag.Field.rollout.rawValue,
+                in: ObjectFields(flag.definition.document)
+            )
+        )
+    }
+
+    /// Whether the files can add it: only a new share brings back a group that has ended, and none lowers a wider one.
+    func canBeAdded(withNewShare isNew: Bool) -> Bool {
+        guard let share = self.wanted.share else { return false }
+        return isNew
+            ? share >= FlagShares(self.flag).share(of: self.audience.clauses) : share == .none
+    }
+
+    /// Whether the flag has it beside the group of its rollout.
+    var isSecondary: Bool { self.place != .main && !self.isAbsent }
 
     var isAbsent: Bool { self.place == .absent }
 
@@ -80,10 +133,11 @@ struct FileGroup {
 
     /// The flag in which the group has other users or another share; the groups of others stay.
     func flag(with audience: Audience, at share: RolloutPercentage) -> Flag {
-        let (old, new) = (self.audience.clauses, UserGroup(audience.clauses, at: share))
-        guard share != self.share || !self.isAbsent && !old.isSame(as: new.condition) else {
+        let old = self.audience.clauses
+        guard share != self.share || !self.isAbsent && !old.isSame(as: audience.clauses) else {
             return self.flag
         }
+        let (new, kept) = self.parts(of: audience, at: share)
         var groups = self.groups
         for (index, own) in groups.rules.enumerated() where !self.isAbsent {
             groups.rules[index].yieldsTo = own.yieldsTo.map {
@@ -100,6 +154,7 @@ struct FileGroup {
             groups.others.append(new)
         case .absent: groups.others.append(new)
         }
+        groups.others += [kept].compactMap(\.self)
         // As with the switch, the rollout is for everybody if that is a group.
         if let index = groups.others.firstIndex(where: { $0.condition.isEmpty && $0.share > .none })
         {
@@ -109,11 +164,41 @@ struct FileGroup {
             $0.share == .none && (!self.groups.others.contains($0) || $0 == new)
                 || $0.condition.isSame(as: main.condition) && $0.share <= main.share
         }
-        return groups.stored()
+        // Others can have made this edit already.
+        let isSame =
+            groups.ownRules == self.groups.ownRules && Set(groups.groups) == Set(self.groups.groups)
+        return isSame ? self.flag : groups.stored()
+    }
+
+    /// The merge of both sides' audiences and shares, as two groups if the users of one would get the larger share of the other.
+    private func parts(
+        of audience: Audience,
+        at share: RolloutPercentage
+    ) -> (own: UserGroup, theirs: UserGroup?) {
+        let whole = UserGroup(audience.clauses, at: share)
+        let part = { (users: Audience, limit: RolloutPercentage) in
+            audience.limited(to: users).map { UserGroup($0.clauses, at: min(share, limit)) }
+        }
+        guard let limit = self.wanted.share, min(share, limit) != min(share, self.share),
+            let own = part(self.wanted.audience, limit), !own.covers(whole)
+        else { return (whole, nil) }
+        let theirs = part(self.audience, self.share)
+        return theirs?.covers(whole) == true ? (whole, nil) : (own, theirs)
     }
 }
 
 extension Audience {
+    /// The users that it has in common with another; `nil` if there are none.
+    fileprivate func limited(to other: Audience) -> Audience? {
+        var both = self
+        for (_, list) in Self.fields where !other[keyPath: list].isEmpty {
+            let own = Set(self[keyPath: list])
+            both[keyPath: list] = other[keyPath: list].filter { own.isEmpty || own.contains($0) }
+            if both[keyPath: list].isEmpty { return nil }
+        }
+        return both
+    }
+
     /// Whether both name one plan, role, company or region.
     func sharesEntry(with other: Audience) -> Bool {
         Self.fields.contains { !Set(self[keyPath: $1]).isDisjoint(with: other[keyPath: $1]) }

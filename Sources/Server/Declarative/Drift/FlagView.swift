@@ -33,46 +33,34 @@ struct FlagView {
         guard !flag.isArchived, let last = base.list(hashed: base.hashes[rules]) else { return nil }
         let (fields, version) = (item.fields, flag.with(wanted))
         let sends = { (name: String) in !base.matches(name, in: fields) || base.sets[name] != nil }
+        let statesShare = !item.ignored.contains(.rollout)
+        let statesRules = !item.ignored.contains(.rules)
         var form = FileForm(of: fields)
         form.hasLists =
             (flag.hasMovedLists || version.hasMovedLists)
-            && (item.ignored.contains(.rules) || form.hasLists && !last.hasMovedLists)
+            && (!statesRules || form.hasLists && !last.hasMovedLists)
         let hasOneGroup =
             form.hasAudience && !last.hasGroupRules && flag.release == nil
-            && item.ignored.isDisjoint(with: Flag.audienceFields.union([.rules]))
-        let statesShare = !item.ignored.contains(.rollout)
+            && item.ignored.isDisjoint(with: Flag.audienceFields)
         let opens =
-            hasOneGroup && statesShare && flag.phase == nil && sends(rules)
+            hasOneGroup && statesShare && statesRules && flag.phase == nil && sends(rules)
             && flag.hasFirstGroup(unlike: version)
             && (ObjectFields.audienceNames + [rollout]).allSatisfy { base.matches($0, in: fields) }
         self.flag = opens ? flag.withOpenAudience : flag
         let sendsShare = statesShare && sends(rollout)
-        let editsGroup =
-            sendsShare
-            || (ObjectFields.audienceNames + [Flag.Field.onVariation.rawValue]).contains(
-                where: sends
-            )
+        let others = ObjectFields.audienceNames + [Flag.Field.onVariation.rawValue]
         // A revert could not take the share out of a schedule that has it as a rule.
-        var group =
-            hasOneGroup && editsGroup && !(isScheduled && sendsShare)
-            ? FileGroup(
-                in: self.flag,
-                after: base,
-                rules: last,
-                for: fields,
-                wanted: item.definition.audience
-            ) : nil
-        if group?.isAbsent == true {
-            // Only a new share brings back a group that others have ended, and none lowers their wider one.
-            let isDark = statesShare && wanted.rollout == .none
-            let wider = FlagShares(self.flag).share(of: item.definition.audience.clauses)
-            if sendsShare ? wider > wanted.rollout : !isDark { group = nil }
-        }
-        self.group = group
-        form.hasAudience = hasOneGroup && (group != nil || self.flag.hasMovedAudience)
+        let editsGroup = hasOneGroup && (sendsShare ? !isScheduled : others.contains(where: sends))
+        let group = editsGroup ? FileGroup(in: self.flag, for: item, after: base) : nil
+        // Files that ignore the rules leave it to them who the rollout is for.
+        let mayAdd = statesRules && group?.canBeAdded(withNewShare: sendsShare) == true
+        self.group = group?.isAbsent == false || mayAdd ? group : nil
+        form.hasAudience =
+            hasOneGroup && (self.group != nil || statesRules && self.flag.hasMovedAudience)
         guard form.hasLists || form.hasAudience || opens else { return nil }
         (self.wanted, self.form) = (wanted, form)
-        self.audience = hasOneGroup ? item.definition.audience : nil
+        self.audience =
+            hasOneGroup && (statesRules || self.group != nil) ? item.definition.audience : nil
         self.ignored = item.ignored
     }
 
@@ -85,7 +73,8 @@ struct FlagView {
         flags[1].audience = self.audience ?? flags[1].audience
         for index in flags.indices where isForMerge && self.form.hasAudience {
             let lists = self.form.hasLists ? stored[index].withListsInPlace() : stored[index]
-            flags[index].targeting.rules = FlagGroups(lists).ownRules
+            flags[index].targeting.rules =
+                self.ignored.contains(.rules) ? [] : FlagGroups(lists).ownRules
         }
         if let group {
             (flags[0].audience, flags[0].rollout) = (group.audience, group.share)
@@ -110,43 +99,6 @@ struct FlagView {
         ObjectFields.field(of: name).map {
             self.ignored.contains($0) && Flag.listFields.contains($0)
         } == true
-    }
-}
-
-extension FileGroup {
-    /// The group of a source's last files, or of those before if they still wait.
-    fileprivate init?(
-        in flag: Flag,
-        after base: SourceRecord,
-        rules: ListDigest,
-        for file: ObjectFields,
-        wanted: Audience
-    ) {
-        let known = flag.items(standingFor: "") + flag.audience.clauses.flatMap(\.values)
-        let stated = [base.hashes, base.hashes.merging(base.earlier) { $1 }].compactMap { hashes in
-            var patch: [String: Value] = [:]
-            for name in ObjectFields.audienceNames {
-                guard let digest = base.list(hashed: hashes[name]) else { return Audience?.none }
-                patch[name] = .array(
-                    digest.base(of: file.lists[name] ?? [], [], elsewhere: known).list
-                )
-            }
-            var definition = flag.definition
-            (try? FlagPatch(document: .object(of: patch)))?.fill(&definition)
-            return definition.audience
-        }
-        guard !stated.isEmpty else { return nil }
-        let keys = Set(rules.entries.map(\.key))
-        self.init(
-            in: flag,
-            stated: stated,
-            wanted: wanted,
-            isStated: { keys.contains(ListElement.all(in: [$0.document])[0].key) },
-            hasStatedShare: base.matches(
-                Flag.Field.rollout.rawValue,
-                in: ObjectFields(flag.definition.document)
-            )
-        )
     }
 }
 

@@ -62,6 +62,8 @@ struct SourceEdit: Sendable {
                 )
             {
                 old.remove(Flag.audienceFields.union([.rules]))
+                // Its rollout can be that of another group only because of that audience.
+                if self.base.sets[Flag.Field.rollout.rawValue] == nil { old.remove([.rollout]) }
                 return (old.isEmpty ? nil : .updateFlag(place, key, old), true)
             }
             let names = old.fields.inOrder.map(\.rawValue)

@@ -210,11 +210,23 @@ package struct SourceMerge: Sendable {
         for item: DesiredState.PlacedFlag?,
         wanted: FlagDefinition?
     ) -> FlagView? {
-        guard let flag, let item, let wanted, !self.request.overwrites,
+        guard let flag, let item, !self.request.overwrites,
             let base = self.own(SourceRecord.name(of: item.object))
         else { return nil }
+        // Files that keep a flag's groups can equal it, although they have another audience than the last.
+        if wanted == nil {
+            guard !flag.targeting.rules.isEmpty, case let file = item.fields,
+                !ObjectFields.audienceNames.allSatisfy({ base.matches($0, in: file) })
+            else { return nil }
+        }
         let isScheduled = !self.request.terms.at.isEmpty
-        return FlagView(of: flag, for: item, wanted: wanted, after: base, isScheduled: isScheduled)
+        return FlagView(
+            of: flag,
+            for: item,
+            wanted: wanted ?? flag.definition,
+            after: base,
+            isScheduled: isScheduled
+        )
     }
 
     private mutating func merge(

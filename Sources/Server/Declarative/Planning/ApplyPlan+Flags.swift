@@ -1,4 +1,3 @@
-internal import Advice
 internal import BanderaReleases
 internal import Flags
 internal import Merging
@@ -36,29 +35,8 @@ extension ApplyPlan {
         if wanted.salt.isEmpty { wanted.salt = present.salt }
         if wanted.bucketBy.isEmpty { wanted.bucketBy = present.bucketBy }
         wanted.keepUnsaid(of: present, said: item.said)
-        // A rollout that stays keeps its groups, unless the file states the condition of the only one.
-        let statesGroup =
-            wanted.targeting.rules.contains(where: \.isRolloutCondition)
-            || !wanted.audience.isEverybody
         let staying = item.ignored.union(item.kept)
-        var keepsGroups =
-            staying.contains(.rollout) && (known.targeting.storesGroups || !statesGroup)
-        // The file's group keeps its share, also if the rollout has become that of another.
-        if staying.contains(.rollout), !wanted.audience.isEverybody, wanted.targeting.rules.isEmpty,
-            !known.rolloutAudience.sharesEntry(with: wanted.audience),
-            let group = FileGroup(
-                in: known,
-                stated: [wanted.audience],
-                wanted: wanted.audience,
-                isStated: \.isNamed,
-                hasStatedShare: false
-            ),
-            !group.isMain, !group.isAbsent
-        {
-            (wanted.audience, keepsGroups) = (known.audience, true)
-            wanted.targeting.rules = [group.rule].compactMap(\.self)
-        }
-        if keepsGroups { wanted.takeGroups(of: known) }
+        let keepsGroups = staying.contains(.rollout) && wanted.keepGroups(of: known)
         for field in staying.inOrder { wanted.take(field, from: present) }
         // An audience that the kept rules store already would limit all of them.
         if staying.contains(.rules), known.hasMovedAudience,

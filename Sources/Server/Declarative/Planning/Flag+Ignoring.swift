@@ -50,3 +50,36 @@ extension Flag {
         return flag
     }
 }
+
+extension FlagDefinition {
+    /// Takes the groups of a flag whose rollout stays, unless it states the condition of the only one; returns whether it did.
+    mutating func keepGroups(of flag: Flag) -> Bool {
+        let statesGroup =
+            self.targeting.rules.contains(where: \.isRolloutCondition) || !self.audience.isEverybody
+        if let group = self.secondaryGroup(in: flag) {
+            // Its own group must not get the share of another.
+            self.audience = flag.audience
+            self.targeting.rules = [group.rule].compactMap(\.self)
+        } else if statesGroup, !flag.targeting.storesGroups {
+            return false
+        }
+        self.takeGroups(of: flag)
+        return true
+    }
+
+    /// The group of its audience in a flag whose rollout has other users; `nil` if that audience also limits rules.
+    private func secondaryGroup(in flag: Flag) -> FileGroup? {
+        let audience = self.audience
+        guard !audience.isEverybody, self.targeting.rules.isEmpty, flag.hasGroupRules,
+            !flag.rolloutAudience.sharesEntry(with: audience)
+        else { return nil }
+        let group = FileGroup(
+            in: flag,
+            stated: [audience],
+            wanted: (audience, nil),
+            isStated: \.isNamed,
+            hasStatedShare: false
+        )
+        return group?.isSecondary == true ? group : nil
+    }
+}
