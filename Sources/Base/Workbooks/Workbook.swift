@@ -36,6 +36,8 @@ package struct Workbook {
         package let merges: [Merge]
         /// The rows that sum up others, so that `csv` lacks them.
         package let totalRows: [Int]
+        /// The last row that `csv` has.
+        package let lastRow: Int
         /// The first row with a cell that is struck through.
         package let struckRow: Int?
         /// The columns with numbers that were typed as texts, whose sign before decimals is unknown.
@@ -67,6 +69,7 @@ package struct Workbook {
                 hiddenColumns: reader.hiddenColumns,
                 merges: reader.merges,
                 totalRows: reader.totalRows,
+                lastRow: reader.written.row,
                 struckRow: reader.struckRow,
                 typedColumns: reader.typedColumns
             )

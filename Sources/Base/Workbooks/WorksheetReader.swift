@@ -26,7 +26,7 @@ final class WorksheetReader {
     private let bytesMax: Int
     /// The place of the cell that is being read, and that of the last one written; both count from 1.
     private var (row, column) = (0, 0)
-    private var written = (row: 1, column: 1)
+    private(set) var written = (row: 1, column: 1)
     private var (type, style, value, formula) = ("", 0, "", "")
     private var inline = RichText()
 
@@ -54,6 +54,7 @@ final class WorksheetReader {
             guard let (row, start) = self.lastTotal else { return }
             self.totalRows.append(row)
             self.csv.removeSubrange(start...)
+            self.written = self.rowStart.after
         case .start("col", let attributes) where ["1", "true"].contains(attributes["hidden"]):
             guard let first = Int(attributes["min"] ?? ""), let last = Int(attributes["max"] ?? ""),
                 first > 0, first <= last, self.hiddenColumns.count < Workbook.columnsMax

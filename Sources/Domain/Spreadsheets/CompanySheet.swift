@@ -136,12 +136,13 @@ package struct CompanySheet: Sendable {
         self.types = zip(headings, columns).map { $0.text.isEmpty ? nil : $1 }
         self.attributes = headings.filter { $0.column == nil && !$0.text.isEmpty }.map(\.name)
         var rows: [String: Int] = [:]
-        for row in sheet.rows where self.problems.count < SheetLimits.problemsMax {
+        for (position, row) in sheet.rows.enumerated()
+        where self.problems.count < SheetLimits.problemsMax {
             var reader = CompanyRowReader()
             for (index, cell) in row.cells.enumerated() where !cell.isEmpty {
                 reader.read(cell, headings[index], columns[index], signs[index])
             }
-            reader.finish(isLast: row == sheet.rows.last)
+            reader.finish(isLast: row.endsTable(before: sheet.rows[(position + 1)...].first))
             if !reader.id.isEmpty, let first = rows.updateValue(row.number, forKey: reader.id) {
                 reader.report(.duplicateCompany(reader.id, first))
             }

@@ -252,7 +252,8 @@ package struct IDList: Equatable, Sendable {
         self.heading = rows.first?.cells[column] ?? ""
         let header = rows.first?.cells ?? []
         // Exports that were joined repeat their header.
-        for row in rows.dropFirst() where row.cells != header {
+        for index in rows.indices.dropFirst() where rows[index].cells != header {
+            let row = rows[index]
             // An unquoted separator in a name moves the later cells.
             if column > 0, self.origin.sheet == nil,
                 row.cells.dropFirst(header.count).contains(where: { !$0.isEmpty })
@@ -266,7 +267,13 @@ package struct IDList: Equatable, Sendable {
             {
                 throw SheetProblem(.rowIsTotal(label), row: row.number)
             }
-            try self.add(row.cells.dropFirst(column).prefix(1), of: row)
+            let cell = row.cells.dropFirst(column).prefix(1)
+            if let label = cell.first(where: CompanyRowReader.isTotal),
+                row.endsTable(before: rows[(index + 1)...].first)
+            {
+                throw SheetProblem(.rowIsTotal(label), row: row.number)
+            }
+            try self.add(cell, of: row)
         }
         if let last = self.ids.last, CompanyRowReader.isTotal(last) {
             throw SheetProblem(.rowIsTotal(last), row: rows.last?.number)

@@ -14,6 +14,13 @@ package struct SheetRow: Hashable, Sendable {
 
     /// Whether it has no text.
     var isEmpty: Bool { self.cells.allSatisfy(\.isEmpty) }
+
+    /// Whether the next row can only be a note: it follows a gap, or it alone has one text.
+    func endsTable(before next: SheetRow?) -> Bool {
+        guard let next else { return true }
+        let texts = [self, next].map { $0.cells.count { !$0.isEmpty } }
+        return next.number > self.number + 1 || texts[0] > 1 && texts[1] == 1
+    }
 }
 
 /// Reads rows of cells between separators; quotes protect separators, quotes and line ends.

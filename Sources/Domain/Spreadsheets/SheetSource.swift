@@ -71,6 +71,9 @@ package struct SheetSource: Equatable, Sendable {
             let names = rows.prefix(10).map(String.init) + (rows.count > 10 ? ["…"] : [])
             self.origin.warnings.append(.totalsLeftOut(names.joined(separator: ", ")))
         }
+        if let total = chosen?.totalRows.last, let last = chosen?.lastRow, last > total {
+            self.origin.warnings.append(.rowsBelowTotalCount(total, last))
+        }
         if let row = chosen?.struckRow { self.origin.warnings.append(.struckRowsCount(row)) }
     }
 

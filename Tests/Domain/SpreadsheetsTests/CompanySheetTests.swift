@@ -233,6 +233,7 @@ import Testing
     @Test("A sum below the companies is no company")
     func sums() throws {
         #expect(try self.problems("id,name,seats\na,A,1\nTotal,,1").count == 1)
+        #expect(try self.problems("id,name,seats\na,A,1\nTotal,,1\nInternal,,").count == 1)
         #expect(try self.problems("id,name,seats\na,A,1\ntotal,Total,1").isEmpty)
         #expect(try self.problems("id,name,seats\ntotal,,1\na,A,1").isEmpty)
     }

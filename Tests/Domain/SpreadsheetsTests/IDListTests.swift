@@ -120,6 +120,7 @@ struct IDListTests {
     @Test(arguments: [
         ("ID\n", "no IDs"), ("a,b\nc,d", "the columns 'a', 'b'"), ("id\n1.23457E+17", "row 2"),
         ("id,n\na,1\nTotal,1", "sum of the rows"), ("[1.5]", "JSON must be"),
+        ("id,n\na,1\nTotal,1\n\nInternal", "row 3: 'Total' looks like the sum"),
         ("PK\u{3}\u{4}rest", "damaged"), ("user_id,n\n1001.0,a", "'1001.0' is a number"),
         ("id;n\n1.001;a", "'1.001' is a number"), (" id \n----\n(0 rows)", "no IDs"),
         ("id\n---\na\n1E+05", "row 4"), ("ana|Ana Paz\nluis|Luis", "the columns 'ana'"),

@@ -91,6 +91,11 @@ def test_a_row_of_totals_is_no_id(organization):
     assert included(organization, "total") == ["7", "8"]
 
 
+def test_a_row_below_the_total_is_named(organization):
+    book = workbook(["ID"], [7], [8], ["=COUNT(A2:A3)"], [], ["Internal"])
+    assert any("row 6" in warning for warning in add(organization, saved(book), "note").json()["warnings"])
+
+
 def test_subtotals_are_no_ids(organization):
     rows = [7, "MX"], [8, "MX"], ["=SUBTOTAL(3,A2:A3)", "MX Count"], [9, "CO"], ["=SUBTOTAL(3,A5:A5)"], ["=AVERAGE(A$2:A$5)"]
     assert any("4, 6, 7" in warning for warning in add(organization, saved(workbook(["ID", "region"], *rows)), "sub").json()["warnings"])

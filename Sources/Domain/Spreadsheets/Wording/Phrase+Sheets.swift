@@ -185,6 +185,12 @@ extension Phrase {
         en: "rows that sum up others were left out: {0}",
         es: "se omitieron filas que resumen otras: {0}"
     )
+    static let rowsBelowTotalCount = Phrase(
+        en:
+            "the rows below the total in row {0} were read too, up to row {1}: delete any that are notes",
+        es:
+            "también se leyeron las filas debajo del total de la fila {0}, hasta la fila {1}: elimina las que sean notas"
+    )
     static let struckRowsCount = Phrase(
         en:
             "cells that are struck through were read too, first in row {0}: delete or hide such rows",
