@@ -116,6 +116,16 @@ struct LongListTests {
         #expect(try self.included() == Set(ids))
     }
 
+    @Test(arguments: Self.sizes) func aReadThatGetsOtherRulesKeepsItsIDs(size: Int) throws {
+        try self.apply(Self.ids(size))
+        let path = "\(Acme.production)/segments/beta"
+        try self.admin.send("PUT", path, try self.admin.get(path).merging(["rules": []]))
+        #expect(try self.included() == Set(Self.ids(size)))
+        #expect(try self.admin.run("segment get beta")["rules"].array.isEmpty)
+        try self.admin.send("PUT", path, ["included": []])
+        #expect(try self.included().isEmpty)
+    }
+
     @Test func aColumnOfCompaniesIsNoListOfUsers() throws {
         try self.apply(Self.ids(3))
         let add = { (key: String) in

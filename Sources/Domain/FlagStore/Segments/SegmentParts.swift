@@ -52,6 +52,13 @@ extension SegmentDefinition {
     /// Whether one of its rules names its parts.
     package var namesParts: Bool { self.rules.contains(self.partsRule) }
 
+    /// The segment with that rule as its last.
+    package var namingParts: SegmentDefinition {
+        var segment = self
+        segment.rules.append(self.partsRule)
+        return segment
+    }
+
     /// Whether one segment can store it.
     package var needsNoParts: Bool {
         self.included.count <= FlagsLimits.segmentEntriesMax
@@ -100,8 +107,8 @@ extension SegmentDefinition {
         if isExcerpt || !self.needsNoParts && !self.included.isEmpty,
             Set(self.segmentKeys).isDisjoint(with: self.partKeys)
         {
+            all[0] = self.namingParts
             all[0].included = []
-            all[0].rules.append(self.partsRule)
             try all[0].validate()
             var parts = self.partKeys.map {
                 SegmentDefinition(

@@ -92,6 +92,7 @@ package struct APIDoor: WebDoor {
         let found = try APIRouter.read(call.request) {
             guard path.count == 3 else {
                 return self.flag(at: path, for: caller.authority)?.document
+                    ?? self.segment(at: path, for: caller.authority)?.definition.document
             }
             return self.environment(of: call.request).flatMap {
                 caller.authority.permits(.manageTenancy, in: $0.id) ? $0.document : nil
@@ -195,11 +196,24 @@ package struct APIDoor: WebDoor {
 
     /// The flag that the address of a change names, if the caller may read it.
     private func flag(at path: ArraySlice<String>, for authority: Authority) -> Flag? {
+        Self.object(among: "flags", at: path, for: authority).flatMap {
+            self.host.store.flag($0, FlagKey($1))?.flag
+        }
+    }
+
+    private func segment(at path: ArraySlice<String>, for authority: Authority) -> Segment? {
+        Self.object(among: "segments", at: path, for: authority).flatMap(self.host.store.segment)
+    }
+
+    private static func object(
+        among list: String,
+        at path: ArraySlice<String>,
+        for authority: Authority
+    ) -> (EnvironmentID, key: String)? {
         let names = Array(path)
-        guard names.count == 5, names[0] == "environments", names[3] == "flags" else { return nil }
+        guard names.count == 5, names[0] == "environments", names[3] == list else { return nil }
         let environment = EnvironmentID(organization: names[1], environment: names[2])
-        guard authority.permits(.readFlags, in: environment) else { return nil }
-        return self.host.store.flag(environment, FlagKey(names[4]))?.flag
+        return authority.permits(.readFlags, in: environment) ? (environment, names[4]) : nil
     }
 
     /// The environment that the path names.

@@ -103,6 +103,16 @@ extension APICall {
         self.creation = creation
         return nil
     }
+
+    /// Keeps the IDs of a long list in a segment that is sent back without any: its read has shown none.
+    mutating func keepUnreadIDs(of present: () -> Value?) {
+        guard case .change(.putSegment(let place, let segment)) = self.kind,
+            segment.included.isEmpty, !segment.namesParts,
+            let stored = present().flatMap({ try? SegmentDefinition(document: $0) }),
+            stored.namesParts, stored.attribute == segment.attribute
+        else { return }
+        self = .change(.putSegment(place, segment.namingParts))
+    }
 }
 
 extension FlagDefinition {

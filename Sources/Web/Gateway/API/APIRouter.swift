@@ -48,6 +48,7 @@ package enum APIRouter {
                 .withOptions(parameters.terms)
             try parameters.checkTime(of: call)
             try parameters.checkConfirmation(of: call)
+            if parameters.wasRead { call.keepUnreadIDs(of: present) }
             var terms = parameters.terms
             let refusal = try call.revise(present, on: &terms)
             var found = Self.found(call, of: request, with: parameters, on: terms)
