@@ -24,7 +24,10 @@ extension FlagStore: Identities {
             else { break }
             person = token.createdBy
         }
-        return person
+        guard self.rules.knowsReturningMembers, case .member(let owner, let name) = ActorID(person),
+            let member = self.member(named: name, of: owner)
+        else { return person }
+        return ActorID.member(organization: owner, name: member.name).name
     }
 
     /// Who created the token that a principal showed, who created a token of that member, and so on: each may hold the

@@ -127,6 +127,22 @@ import Testing
         #expect(self.apply(approve, by: "luis", as: .releaseManager, to: &log).refusal == nil)
     }
 
+    @Test func aMemberWhoReturnsInAnotherLetterCaseIsOnePerson() {
+        var log = self.log(["ana": .organizationAdmin, "luis": .organizationAdmin])
+        let pipeline = AccessToken(
+            id: "ci",
+            organization: "acme",
+            role: .releaseManager,
+            sha256: String(repeating: "e", count: 64)
+        )
+        log.apply(.createToken(pipeline), actor: "member/acme/ana")
+        #expect(log.apply(.removeMember("acme", "ana")).refusal == nil)
+        log.apply(.putMember(TeamMember(organization: "acme", name: "Ana", role: .releaseManager)))
+        let author = Principal(actor: ActorID.token(organization: "acme", id: "ci").name)
+        #expect(log.store.canBeOne(author, Principal(actor: "member/acme/Ana")))
+        #expect(!log.store.canBeOne(author, Principal(actor: "member/acme/luis")))
+    }
+
     @Test func anAdministratorHasNoLesserRoleAnywhere() {
         var log = self.log(["luis": .viewer])
         let lesser = [EnvironmentRole(environment: "production", role: .developer)]

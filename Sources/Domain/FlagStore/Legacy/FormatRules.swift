@@ -109,6 +109,8 @@ struct FormatRules {
     var guardsExperimentStops: Bool { self.level >= FormatLevel.fifth }
     /// A stale revision is refused also with the guardrails that a release has already.
     var checksUnchangedGuardrails: Bool { self.level >= FormatLevel.fifth }
+    /// A member who returns in another letter case is still the author of their earlier changes and tokens.
+    var knowsReturningMembers: Bool { self.level >= FormatLevel.fifth }
 }
 
 extension FlagStore {
