@@ -14,6 +14,15 @@ struct LaterGainTests {
         return team
     }
 
+    @Test func aScheduledSwitchSuggestsNoImmediateLaunch() throws {
+        let admin = try Acme.start()
+        for command in ["create pay", "on pay --plan A --at 1h"] {
+            try admin.run("flag \(command)")
+        }
+        let warnings = try admin.run("flag on pay --at 2h")["warnings"].description
+        #expect(warnings.contains("is already on") && !warnings.contains("--everybody"))
+    }
+
     @Test(arguments: [
         (
             ["flag disable pay", "flag rollout pay 100 --at 2h"], "flag enable pay",

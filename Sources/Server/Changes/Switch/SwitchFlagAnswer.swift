@@ -105,7 +105,12 @@ extension SwitchFlagRequest: ChangeSetRequest {
             isLater: self.terms.isLater
         )
         if self.isOn, flag.isServing, !self.isExclusive {
-            draft.warnings += wording.warnings(about: switches, results, leaving: wanted)
+            draft.warnings += wording.warnings(
+                about: switches,
+                results,
+                leaving: wanted,
+                isScheduled: !self.terms.at.isEmpty
+            )
         }
         draft.warnings += wording.warnings(aboutLimitsOf: switches, results, in: wanted)
         if self.isOn, !self.isExclusive {

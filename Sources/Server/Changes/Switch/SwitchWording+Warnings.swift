@@ -115,10 +115,13 @@ extension SwitchWording {
     }
 
     /// The warnings about a flag that was on, if `on` does less than its author may think.
+    ///
+    /// - Parameter isScheduled: whether the flag is that of a later time, for which no immediate command is advice.
     func warnings(
         about switches: [FlagSwitch],
         _ results: [FlagSwitch.Result],
-        leaving wanted: Flag
+        leaving wanted: Flag,
+        isScheduled: Bool
     ) -> [Phrase] {
         let (key, isForAll) = (
             wanted.key, self.flag.recipientRows.last?.group == UserGroup([], at: .all)
@@ -126,7 +129,8 @@ extension SwitchWording {
         guard let asked = switches.last?.group else {
             guard !isForAll, wanted == self.flag else { return [] }
             let forAll = FlagSwitch(isOn: true, group: UserGroup([], at: .all))
-            guard !wanted.isControlled, (try? forAll.applied(to: wanted)) != nil else {
+            guard !isScheduled, !wanted.isControlled, (try? forAll.applied(to: wanted)) != nil
+            else {
                 return [.isOnAlready(key)]
             }
             return [
