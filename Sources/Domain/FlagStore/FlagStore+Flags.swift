@@ -86,8 +86,9 @@ extension FlagStore {
             var flag = try Refusal.checking { () throws(FlagsError) in
                 try patch.applied(to: previous, at: level)
             }
-            if carriesGroups, previous.experiment == nil,
-                previous.targeting.hasGroups(following: patch.fields),
+            if carriesGroups, previous.experiment != nil {
+                flag.replaceMovedAudience(since: previous.audience)
+            } else if carriesGroups, previous.targeting.hasGroups(following: patch.fields),
                 !flag.carryGroups(from: previous)
             {
                 throw Refusal(code: .limitExceeded, message: .tooManyPercentages(key))

@@ -52,6 +52,14 @@ extension SwitchTests {
         #expect(warning.contains("still serves a to company bank"))
     }
 
+    @Test(arguments: [[], ["on ab --role QA"], ["on ab 50% --role QA"]])
+    func usersOutsideAllGroupsGetANewOffVariation(others: [String]) throws {
+        try self.run("create ab --values old,a,b", "on ab 20% --plan A")
+        for command in others { try self.run(command) }
+        try self.admin.send("PATCH", "\(Acme.production)/flags/ab", ["off_variation": "b"])
+        #expect(try self.admin.run("evaluate ab --user u --plan B")["value"] == "b")
+    }
+
     @Test func aWholeVersionSaysWhatItMisses() throws {
         let warns = try ["v < 17.0.0", "v < 17", "v < 17.0.0 (lenient)"].map {
             try self.admin.command("flag on dark --dry-run", ["--if", $0]).error.contains(

@@ -162,14 +162,14 @@ extension Flag {
         self.rollout = share
     }
 
-    /// Makes its groups follow an edit of the audience or of the `Rule.groupFields`; `false` if that would exceed the limits of a flag.
+    /// Makes its groups follow an edit of the audience or of a field that they repeat; `false` if that would exceed the limits of a flag.
     @discardableResult
     package mutating func carryGroups(from before: Flag) -> Bool {
         var old = before
         old.targeting.rules = self.targeting.rules
         let fields = self.definition.changes(since: before.definition)
         let fits =
-            !self.targeting.storesGroups || fields.isDisjoint(with: Rule.groupFields)
+            !self.targeting.repeats(fields)
             || self.editGroups { [edited = self] groups in
                 groups = FlagGroups(old)
                 groups.flag = edited
@@ -184,7 +184,7 @@ extension Flag {
         let replaced = Audience.fields.filter { [audience = self.audience] _, list in
             !audience[keyPath: list].isEmpty && audience[keyPath: list] != earlier[keyPath: list]
         }.map(\.attribute)
-        guard !replaced.isEmpty, self.hasGroupRules, self.release == nil, self.phase == nil,
+        guard !replaced.isEmpty, self.hasGroupRules, self.release == nil,
             case let read = FlagGroups(self), read.isExact
         else { return }
         let rest = read.main.condition.filter { $0.listedField.map(replaced.contains) != true }

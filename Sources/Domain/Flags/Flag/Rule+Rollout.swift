@@ -9,7 +9,7 @@ extension Rule {
     /// The end of the ID of a rule for the contexts that a percentage cannot place.
     package static let withoutUnitSuffix = "-without-unit"
     /// The fields of a flag that the rules of its groups repeat.
-    package static let groupFields: FieldSet<Flag.Field> = [
+    static let groupFields: FieldSet<Flag.Field> = [
         .rollout, .onVariation, .offVariation, .hashing,
     ]
 
@@ -41,9 +41,15 @@ extension Targeting {
     /// Whether its rules store shares of groups.
     package var storesGroups: Bool { self.rules.contains(where: \.followsRollout) }
 
+    /// Whether its generated rules repeat the value of one of some fields.
+    package func repeats(_ fields: FieldSet<Flag.Field>) -> Bool {
+        !fields.isDisjoint(with: Rule.groupFields) && self.storesGroups
+            || fields.contains(.offVariation) && self.rules.contains(where: \.isRolloutCondition)
+    }
+
     /// Whether a patch of some fields changes the groups that its rules store, unless it states those.
     package func hasGroups(following fields: FieldSet<Flag.Field>) -> Bool {
-        !fields.isDisjoint(with: Rule.groupFields) && self.storesGroups
+        self.repeats(fields)
             || !fields.isDisjoint(with: Flag.audienceFields)
                 && self.rules.contains(where: \.isGenerated)
     }
