@@ -53,10 +53,14 @@ struct FileGroup {
         }
         // Others can have edited the lists of the group, or replaced them.
         let (lists, rest) = groups.main.condition.audienceAndRest
-        let overlaps = rest.isEmpty && lists.sharesEntry(with: stated[0])
-        let isEdited = overlaps || rest.isEmpty && hasStatedShare
+        let isOpen = wanted.share == nil && lists.isEverybody
+        let overlaps = rest.isEmpty && (isOpen || lists.sharesEntry(with: stated[0]))
+        let isOnly = wanted.share == nil && groups.others.isEmpty
+        let isEdited = overlaps || rest.isEmpty && (hasStatedShare || isOnly)
         // Without a share in the files, nothing tells their group from a pilot within the rollout.
-        let exact = overlaps && wanted.share == nil ? nil : places.first
+        let exact = places.first { [main = groups.main.condition] _, audience in
+            !overlaps || wanted.share != nil || !audience.clauses.implies(main)
+        }
         (self.place, self.audience) =
             exact ?? (isEdited ? (.main, lists) : (.absent, wanted.audience))
         if self.place == .main, !flag.hasGroupRules, !flag.audience.isEverybody || pilots.isEmpty {

@@ -56,7 +56,9 @@ struct FlagView {
         let mayAdd = statesRules && group?.canBeAdded(withNewShare: sendsShare) == true
         self.group = group?.isAbsent == false || mayAdd ? group : nil
         form.hasAudience =
-            hasOneGroup && (self.group != nil || statesRules && self.flag.hasMovedAudience)
+            hasOneGroup
+            && (self.group != nil
+                || statesRules && [self.flag, version].contains(where: \.hasMovedAudience))
         guard form.hasLists || form.hasAudience || opens else { return nil }
         (self.wanted, self.form) = (wanted, form)
         self.audience =

@@ -1,0 +1,76 @@
+import ClusterTestKit
+import Testing
+import VirtualCluster
+
+/// Git owns the audience of a flag, and people own its rollout.
+struct SourceAudienceTests {
+    private let admin: User
+
+    init() throws { self.admin = try Acme.start() }
+
+    @discardableResult
+    private func commit(_ plans: String, _ options: String = "") throws -> JSON {
+        let file = """
+            ignore: [state, overrides]
+            flags: [{key: pay, enabled: true, status: active, rollout_percentage: 100, target_plans: [\(plans)]}]
+            """
+        return try self.admin.command("apply -f - --source git \(options) -o json", input: file)
+            .json
+    }
+
+    private func run(_ commands: String...) throws {
+        for command in commands { try self.admin.run("flag \(command)") }
+    }
+
+    /// The number of 40 users who have the flag, for each plan.
+    private func served(_ plans: String...) throws -> [Int] {
+        try plans.map { plan in
+            try (0..<40).count {
+                try self.admin.run("evaluate pay --user u\($0) --plan \(plan)")["value"] == true
+            }
+        }
+    }
+
+    @Test func aPilotIsNotTheGroupOfFilesThatStillWait() throws {
+        try self.run("create pay", "on pay 20%")
+        let share = try self.served("C")[0]
+        try self.commit("A", "--propose")
+        try self.run("on pay --plan A")
+        try self.commit("A, B")
+        #expect(try self.served("A", "B", "C") == [40, share, 0])
+    }
+
+    @Test func theEndOfAnAudienceGivesNobodyTheShareOfAPilot() throws {
+        try self.commit("A")
+        try self.admin.send("PATCH", "\(Acme.production)/flags/pay", ["target_plans": []])
+        try self.run("on pay --plan A", "rollout pay 0")
+        try self.commit("")
+        #expect(try self.served("A", "B") == [40, 0])
+    }
+
+    @Test func aNewAudienceReplacesAMovedOneDuringAnExperiment() throws {
+        try self.commit("A")
+        try self.run("rollout pay 20", "on pay --role QA")
+        let path = "\(Acme.production)/flags/pay"
+        try self.admin.send("POST", "\(path)/experiment", ["goal": ["event": "order"]])
+        try self.admin.send("PATCH", path, ["target_plans": ["B"]])
+        #expect(try self.served("A", "B").map { $0 > 0 } == [false, true])
+    }
+
+    @Test func aFirstAudienceIsWrittenBehindAMovedOverride() throws {
+        try self.commit("")
+        try self.run("override set pay on --for company=bank", "off pay --region MX")
+        try self.commit("A")
+        #expect(try self.served("A", "B") == [40, 0])
+        #expect(try self.admin.run("evaluate pay --user u --company bank")["value"] == true)
+    }
+
+    @Test func theOnlyGroupIsThatOfTheFiles() throws {
+        try self.commit("")
+        try self.run("update pay --target-plans A", "rollout pay 50", "on pay --role QA")
+        let share = try self.served("A")[0]
+        try self.commit("A, B")
+        try self.commit("B, C")
+        #expect(try self.served("A", "B", "C") == [0, share, share])
+    }
+}
