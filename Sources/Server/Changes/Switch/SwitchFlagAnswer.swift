@@ -47,6 +47,7 @@ extension SwitchFlagRequest: ChangeSetRequest {
         if self.isOn, let last = switches.last, wanted != results.last?.flag {
             wanted = (try? last.applied(to: wanted))?.flag ?? wanted
         }
+        wanted = wanted.withoutSpareCopies(since: flag)
         try Self.checkControl(of: flag, over: wanted)
         var patch = try Self.patch(
             from: flag,
