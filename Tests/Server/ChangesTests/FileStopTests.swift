@@ -86,6 +86,112 @@ struct FileStopTests {
         #expect(try edit()["state"] == "unchanged")
     }
 
+    @Test(arguments: [("on", ""), ("", "on")], ["", "--source git"])
+    func anEditOfTheSameOverrideLeavesIt(edit: (String, String), options: String) throws {
+        let apply = { (variation: String) in
+            let override = "{level: company, subject: bank, variation: '\(variation)'}"
+            return try self.apply(options, overrides: variation.isEmpty ? "" : override)
+        }
+        _ = try apply(edit.0)
+        try self.admin.run("flag override set pay off --for company=bank")
+        #expect(try apply(edit.1)["drift"].each("cause") == ["turned_off"])
+        #expect(try apply(edit.1)["state"] == "unchanged" && self.served(Self.stopped) == [false])
+    }
+
+    @Test(arguments: ["", "--source git"])
+    func anEditOfTheSameRuleLeavesIt(options: String) throws {
+        try self.apply(options, rules: "'beta: plan in A -> on'")
+        try self.admin.command("flag update pay", ["--add-rule", "beta: plan in A -> off"])
+        for rule in ["plan in A and role in QA", "plan in A and role in QA", "plan in A, B"] {
+            try self.apply(options, rules: "'beta: \(rule) -> on'")
+            #expect(try self.served("--user u --plan A --role QA") == [false])
+        }
+    }
+
+    @Test func aSourceEndsARuleThatItHasTakenOver() throws {
+        try self.apply("--source git", rules: "'beta: plan in A -> on'")
+        try self.admin.command("flag update pay", ["--add-rule", "beta: plan in A -> off"])
+        try self.apply("--source git", rules: "'beta: plan in A -> off'")
+        try self.apply("--source git", rules: "'beta: plan in A -> on'")
+        #expect(try self.served("--user u --plan A") == [true])
+    }
+
+    @Test(arguments: ["remove-exception", "on"])
+    func aTesterCanBeRemovedAfterAnIncident(end: String) throws {
+        let plan = "{level: plan, subject: A, variation: 'on'}"
+        try self.apply("--source git", testers: "qa1, qa2", overrides: plan)
+        for verb in ["off", end] { try self.admin.run("flag \(verb) pay --company bank") }
+        try self.apply("--source git", testers: "qa2", overrides: plan)
+        #expect(try self.served("--user qa1", "--user qa2") == [false, true])
+    }
+
+    @Test(arguments: ["", "--source git"]) func anIDOfANestedBlocklistStays(options: String) throws
+    {
+        let file = """
+            segments: [{key: fraud, included: [f1]}, {key: blocked, rules: [segment fraud]}]
+            flags:
+              - {key: pay, enabled: true, status: active, rollout_percentage: 100, rules: ['segment blocked -> off']}
+            """
+        try self.admin.command("apply -f - \(options)", input: file)
+        try self.admin.run("segment add fraud f2")
+        try self.admin.command("apply -f - \(options)", input: file)
+        #expect(try self.served("--user f2", "--user f3") == [false, true])
+    }
+
+    @Test(arguments: ["", "--source git"])
+    func pruningLeavesTheSegmentOfAnException(options: String) throws {
+        let file =
+            "segments: []\nflags: [{key: pay, enabled: true, status: active, rollout_percentage: 100}]"
+        try self.admin.command("apply -f - \(options)", input: file)
+        try self.admin.run("segment add incident i1")
+        try self.admin.run("flag off pay --segment incident")
+        try self.admin.command("apply -f - --prune \(options)", input: file)
+        #expect(try self.served("--user i1", "--user i2") == [false, true])
+    }
+
+    @Test func aFileRepeatsNoUndoneEditBesideAnException() throws {
+        try self.apply()
+        try self.admin.run("flag off pay --role GUEST")
+        try self.admin.run("undo \(try self.apply(rules: "")["change_set"])")
+        #expect(try self.apply(rules: "")["drift"].each("cause").array.contains("rollback"))
+        #expect(
+            try self.served("--user u --plan A", "--user u --plan A --role GUEST") == [true, false]
+        )
+    }
+
+    @Test func aSourceEndsAnOverrideThatItHasTakenOver() throws {
+        try self.apply("--source git")
+        try self.admin.run("flag override set pay off --for company=bank")
+        try self.apply(
+            "--source git",
+            overrides: "{level: company, subject: bank, variation: 'off'}"
+        )
+        try self.apply("--source git")
+        #expect(try self.served(Self.stopped) == [true])
+    }
+
+    @Test(arguments: ["", "A"], ["", "--source git"])
+    func anIgnoredRolloutStaysWithItsUsers(plans: String, options: String) throws {
+        let apply = { (plans: String) in
+            let file =
+                "flags: [{key: pay, enabled: true, status: active, target_plans: [\(plans)]}]"
+            return try self.admin.command(
+                "apply -f - \(options)",
+                input: "\(file)\nignore: [state]"
+            )
+        }
+        let served = {
+            try self.served("--user u --plan A", "--user u --plan B", "--user u --plan C")
+        }
+        _ = try apply(plans)
+        try self.admin.run("flag update pay --target-plans B --rollout 100")
+        try self.admin.run("flag update pay --target-plans B,C")
+        #expect(try apply(plans).error.contains("drift in target_plans"))
+        #expect(try served() == [false, true, true])
+        _ = try apply("B")
+        #expect(try served().prefix(2) == [false, true])
+    }
+
     @Test(arguments: ["", "--source git"])
     func aFileEndsItsOwnExceptionsBesideThoseOfPeople(options: String) throws {
         try self.apply(

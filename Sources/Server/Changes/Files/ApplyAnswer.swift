@@ -113,7 +113,15 @@ extension ApplyRequest: ChangeSetRequest {
         let (plan, owner) = try request.plan(in: context)
         let changes =
             self.overwrites ? [] : plan.differences(of: owner, in: context.readableCluster)
-        let protected = try ProtectedChanges(among: changes, of: owner, for: self, in: context)
+        let protected = try ProtectedChanges(
+            among: changes,
+            ignoringRollout: Set(
+                plan.steps.filter { $0.ignored.contains(.rollout) }.map(\.change.object)
+            ),
+            of: owner,
+            for: self,
+            in: context
+        )
         return FileDifferences(plan: plan, owner: owner, report: report, protected: protected)
     }
 

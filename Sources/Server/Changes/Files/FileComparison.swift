@@ -254,8 +254,8 @@ extension FilePlan {
             $0.isWaiting && $0.conflict == nil && $0.source == Self.source && !ended.contains($0.id)
         }
         guard !waiting.isEmpty else { return [] }
-        let unchanged = self.unchangedObjects
-        let changed = self.changedObjects.union(self.drift.map(\.object))
+        let (unchanged, written) = (self.unchangedObjects, self.changedObjects)
+        let changed = written.union(self.drift.map(\.object))
         let places = Set(self.files.merged.places)
         return waiting.reversed().compactMap { set in
             let parts = context.store.changeSet(set.id, of: owner).map { Array($0.parts) } ?? []
@@ -269,9 +269,11 @@ extension FilePlan {
             }
             guard let object = part?.object else { return nil }
             let command = set.state == .proposed ? "proposal reject" : "schedule cancel"
+            // The files' changes of its other objects can stop it, and then say so.
+            let mayStop = parts.contains { written.contains($0.object) }
             return "change set \(set.id), from other files, still waits to change "
-                + "\(object.kind.rawValue) \(object.subject), which these files leave as it is; "
-                + "to withdraw it: bandera \(command) \(set.id)"
+                + "\(object.kind.rawValue) \(object.subject), which these files leave as it is"
+                + (mayStop ? "" : "; to withdraw it: bandera \(command) \(set.id)")
         }
     }
 }

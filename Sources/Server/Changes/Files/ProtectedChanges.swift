@@ -19,8 +19,11 @@ struct ProtectedChanges: Sendable {
     /// Compares differences with the schedules that run later than the request.
     ///
     /// The `revision` of a difference is that of its export: the file's author knows the changes up to it.
+    ///
+    /// - Parameter ignoringRollout: the flags whose files leave the rollout to others.
     init(
         among differences: [ObjectChange],
+        ignoringRollout: Set<ChangedObject> = [],
         of owner: String,
         for request: ApplyRequest,
         in context: PlanningContext
@@ -55,6 +58,12 @@ struct ProtectedChanges: Sendable {
                     mustStay: mustStay
                 )
                 search.begin(at: flag.flag)
+                if ignoringRollout.contains(object),
+                    let file = try? FlagDefinition(document: change.after),
+                    !file.audience.clauses.implies(flag.flag.rolloutAudience.clauses)
+                {
+                    search.widenedShare = flag.flag.rollout
+                }
             } else if object.kind == .segment {
                 self.segments[object] = SegmentStopSearch(
                     of: object.subject,
@@ -109,7 +118,7 @@ struct ProtectedChanges: Sendable {
                 return searches[object]?.isOpen == true
             }
         }
-        let causes: DriftCauses = searches.compactMapValues { search in
+        var causes: DriftCauses = searches.compactMapValues { search in
             let whole = ObjectFields.existence
             if search.isArchived, search.open.contains(whole) { return [whole: .archived] }
             if let cause = search.causes[whole] { return [whole: cause] }
@@ -119,6 +128,15 @@ struct ProtectedChanges: Sendable {
                 causes[Search.rules] = ObjectFields.audienceNames.compactMap { causes[$0] }.first
             }
             return causes.isEmpty ? nil : causes
+        }
+        // A stop that stays needs its segments.
+        for (flag, search) in searches.sorted(by: { $0.key.subject < $1.key.subject }) {
+            for (key, revision) in search.stops?.segments ?? [] {
+                let segment = ChangedObject(.segment, key, in: flag.environment)
+                guard let file = searches[segment]?.wanted, file[ObjectFields.existence] == nil
+                else { continue }
+                causes[segment] = [ObjectFields.existence: .turnedOff(revision)]
+            }
         }
         return Protection(
             causes,
@@ -179,6 +197,10 @@ private struct Search {
     var scheduled: [[String]: Revision] = [:]
     /// The fields whose last change was a rollback or an undo, with its revision.
     var takenBack: [String: Revision] = [:]
+    /// The rollout that the file would give to more users, although it does not state it.
+    var widenedShare: RolloutPercentage?
+    /// The lists of that rollout's audience that a person has changed last, with the revision.
+    var limited: [String: Revision] = [:]
     var causes: [String: DriftCause] = [:]
 
     var isOpen: Bool {
@@ -223,16 +245,44 @@ private struct Search {
             let takesBack =
                 row.source == UndoRequest.source
                 || row.action == .rollback && name != ObjectFields.existence
-            if self.takenBack[name] == nil, takesBack, row.revision > self.exported {
+            let isNew = row.revision > self.exported
+            if self.takenBack[name] == nil, self.limited[name] == nil, takesBack, isNew {
                 self.takenBack[name] = row.revision
             }
             if let revision = self.takenBack[name] {
-                if before[name] == self.wanted[name] { self.decide(name, .rollback(revision)) }
+                if self.hadWanted(name, in: before) { self.decide(name, .rollback(revision)) }
+            } else if self.widenedShare != nil, ObjectFields.audienceNames.contains(name), isNew,
+                row.source != FilePlan.source
+            {
+                self.takeAudience(name, changedAt: row.revision, from: before)
             } else {
                 let isByHand = name == ObjectFields.existence && row.source != FilePlan.source
                 self.decide(name, self.isArchived && isByHand ? .archived : nil)
             }
         }
+    }
+
+    /// Whether a field had the file's value before the last row, apart from the stops that the file lacks.
+    private func hadWanted(_ name: String, in before: ObjectFields) -> Bool {
+        guard before[name] != self.wanted[name] else { return true }
+        guard ObjectFields.isList(name), let file = self.stops?.other,
+            let (members, form) = self.history, let earlier = try? Flag(members: members)
+        else { return false }
+        let rest = earlier.without(Set(earlier.stops.keys).subtracting(file.stops.keys))
+        return ObjectFields(form.arranging(rest).definition.document)[name] == self.wanted[name]
+    }
+
+    /// Protects a list that people have replaced, if the users of the file's list had a smaller share then.
+    private mutating func takeAudience(
+        _ name: String,
+        changedAt revision: Revision,
+        from before: ObjectFields
+    ) {
+        let last = self.limited[name] ?? revision
+        self.limited[name] = last
+        guard before[name] == self.wanted[name], let share = self.widenedShare else { return }
+        let earlier = try? Flag(members: self.history?.members ?? [:])
+        self.decide(name, earlier?.rollout ?? .none < share ? .turnedOff(last) : nil)
     }
 
     /// The fields that a row changes, in the form of the file.

@@ -62,7 +62,7 @@ extension Flag {
     }
 
     /// The flag without some stops of its targets and rules.
-    fileprivate func without(_ ended: Set<FlagStop>) -> Flag {
+    func without(_ ended: Set<FlagStop>) -> Flag {
         guard ended.contains(where: \.isInList) else { return self }
         var ranking = FlagRanking(self)
         ranking.rows = ranking.rows.compactMap { row in

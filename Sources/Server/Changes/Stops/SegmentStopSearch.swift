@@ -86,16 +86,24 @@ extension SegmentDefinition {
 }
 
 extension FlagStore {
-    /// Whether a rule keeps a flag from the members of a segment.
+    /// Whether a rule keeps a flag from the members of a segment, directly or through other segments.
     fileprivate func hasStop(forSegment key: String, in place: EnvironmentID) -> Bool {
-        self.flags(reachedFrom: [.segment(key)], in: place).contains { user in
-            guard let flag = self.flag(place, user)?.flag else { return false }
-            return flag.targeting.rules.contains { rule in
-                let isOff = flag.share(of: rule.serve) == .none
-                return rule.clauses.contains {
-                    $0.comparison == .segment && $0.isNegated != isOff && $0.texts.contains(key)
+        var open = self.flags(reachedFrom: [.segment(key)], in: place)
+            .compactMap { self.flag(place, $0)?.flag }
+            .flatMap { flag in
+                flag.targeting.rules.map { ($0.clauses, flag.share(of: $0.serve) == .none) }
+            }
+        // The segments whose members are stopped, and the others.
+        var reached: [Bool: Set<String>] = [:]
+        while let (clauses, isOff) = open.popLast() {
+            for clause in clauses where clause.comparison == .segment {
+                let stops = clause.isNegated != isOff
+                for name in clause.texts where reached[stops, default: []].insert(name).inserted {
+                    let rules = self.segment(place, name)?.definition.rules ?? []
+                    open += rules.map { ($0, stops) }
                 }
             }
         }
+        return reached[true]?.contains(key) == true
     }
 }

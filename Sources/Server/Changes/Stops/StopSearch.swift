@@ -43,6 +43,17 @@ struct StopSearch: Sendable {
 
     var isOpen: Bool { !self.open.isEmpty }
 
+    /// The segments that the rules among the found stops name, each with the revision of its stop.
+    var segments: [(key: String, revision: Revision)] {
+        self.present.targeting.rules.flatMap { rule -> [(String, Revision)] in
+            let condition = rule.clauses.key
+            let origin =
+                self.found[.group(condition)] ?? self.found[.rule(name: rule.id, condition)]
+            return origin.map { found in rule.clauses.segmentKeys.map { ($0, found.revision) } }
+                ?? []
+        }
+    }
+
     /// The same search without the rules that have a name.
     var withoutNamedRules: StopSearch {
         var search = self

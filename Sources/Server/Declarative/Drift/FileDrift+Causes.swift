@@ -102,6 +102,16 @@ extension FileDrift {
         ChangedObject(kind: self.kind, environment: self.environment, subject: self.subject)
     }
 
+    /// How a person ends the "off" that it keeps; `nil` if it keeps an audience.
+    private var wayOutOfStop: Phrase? {
+        guard self.object.kind == .flag else {
+            return self.fields.isEmpty ? .endException : .endInSegment
+        }
+        guard !self.fields.allSatisfy(ObjectFields.audienceNames.contains) else { return nil }
+        let fields = self.fields.compactMap(ObjectFields.field)
+        return fields.allSatisfy(Flag.listFields.contains) ? .endException : .endByTurningOn
+    }
+
     /// The warning about it.
     func warning(in current: CurrentState) -> Phrase {
         let place = try? EnvironmentID(parsing: self.environment)
@@ -113,7 +123,9 @@ extension FileDrift {
         case .merged: .driftInList(subject)
         case .ignored: .editIgnored(subject)
         case .rollback: .driftOfRollback(subject, self.revision)
-        case .turnedOff: .driftOfStop(subject, self.revision)
+        case .turnedOff:
+            self.wayOutOfStop.map { .driftOfStop(subject, self.revision, $0) }
+                ?? .driftOfAudience(subject, self.revision)
         case .scheduled: .driftOfSchedule(subject, self.revision)
         case .unchanged, .archived:
             isRolledBack ? .driftOfEmergency(subject) : .driftOfSource(subject)

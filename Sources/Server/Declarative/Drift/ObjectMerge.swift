@@ -147,7 +147,10 @@ struct ObjectMerge {
                 cause = cause ?? .unchanged
             } else if !isWhole {
                 // A new value is a decision after a rollback; one that is scheduled only anticipates the schedule.
-                if cause?.isSchedule != true { cause = nil }
+                // Files end only an "off" that they have had; a merge keeps those in lists.
+                let isUnseenStop =
+                    cause?.isStop == true && present != settled && !ObjectFields.isList(name)
+                if cause?.isSchedule != true, !isUnseenStop { cause = nil }
                 if cause == nil, name == Self.rollout, movesOtherShare {
                     // The record keeps the old value, so that the edit stays owed.
                     (cause, self.record.hashes[key]) = (.unchanged, base.hashes[key])

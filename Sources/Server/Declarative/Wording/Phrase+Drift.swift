@@ -23,9 +23,21 @@ extension Phrase {
     )
     static let driftOfStop = Phrase(
         en:
-            "drift in {0}: what revision {1} turned off stays off; to end that, use 'flag on' for the same users, or overwrite",
+            "drift in {0}: what revision {1} turned off stays off; to end that, {2}, or use overwrite",
         es:
-            "drift en {0}: lo que apagó la revisión {1} sigue apagado; para cambiarlo, usa 'flag on' para los mismos usuarios, o bien overwrite"
+            "drift en {0}: lo que apagó la revisión {1} sigue apagado; para cambiarlo, {2} o usa overwrite"
+    )
+    static let endByTurningOn = Phrase(en: "turn the flag on", es: "enciende el flag")
+    static let endException = Phrase(
+        en: "remove the flag's exception, rule or override",
+        es: "quita la excepción, la regla o el override del flag"
+    )
+    static let endInSegment = Phrase(en: "edit the segment", es: "edita el segmento")
+    static let driftOfAudience = Phrase(
+        en:
+            "drift in {0}: not applied, because other users would get the rollout that is for the audience of revision {1}; copy that audience into the file, or use overwrite",
+        es:
+            "drift en {0}: no se aplica, porque otros usuarios recibirían el rollout que es para la audiencia de la revisión {1}; copia esa audiencia al archivo o usa overwrite"
     )
     static let audienceIsGroup = Phrase(
         en:
