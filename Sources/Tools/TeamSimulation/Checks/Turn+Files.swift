@@ -39,6 +39,11 @@ extension Turn {
         guard !call.isScheduled else { return }
         let old = self.before.store.schedules(of: "acme").filter { !$0.set.sourceName.isEmpty }
         let new = self.after.store.schedules(of: "acme").filter { !$0.set.sourceName.isEmpty }
+        // It takes the values of schedules also if it is only proposed.
+        let overwrite = UInt64(self.answer?.body["id"].text ?? "").flatMap {
+            call.query.contains("overwrite")
+                ? self.after.store.changeSet(Revision($0), of: "acme") : nil
+        }
         for (id, entry) in call.entries {
             guard let base = self.journal.files.bases[id] else { continue }
             guard base.entry.plans == entry.plans else {
@@ -64,6 +69,7 @@ extension Turn {
                         $0.set.at == stored.set.at && $0.plans(of: id, in: self.before) == plans
                     }
                         || self.after.flag(id)?.mainPlans == plans
+                        || overwrite?.plans(of: id, in: self.before) == plans
                         || self.answer?.mentions("cannot be scheduled again") == true,
                     .source,
                     "the scheduled plans of \(id) were lost"
@@ -90,6 +96,11 @@ extension Turn {
         {
             others.subtract(old.hasGroupRules ? [.rules, .rollout] : [.rules])
         }
+        // With one variation on both sides, all groups get the same, and cannot be told from exceptions.
+        let hasSides = old.onVariation != old.offVariation
+        if !hasSides, edited.contains(.plans) {
+            others.subtract(Flag.audienceFields.inOrder + [.rules])
+        }
         self.expect(
             others.isEmpty,
             .source,
@@ -98,7 +109,8 @@ extension Turn {
         let isScheduled = self.before.store.schedules(of: "acme").contains {
             $0.plans(of: id, in: self.before) == entry.plans
         }
-        guard edited.contains(.plans), !isScheduled, !old.isArchived, old.release == nil else {
+        guard edited.contains(.plans), hasSides, !isScheduled, !old.isArchived, old.release == nil
+        else {
             return
         }
         guard !base.earlierPlans.contains(entry.plans) else {
@@ -166,13 +178,22 @@ extension Turn {
         let keepsRules =
             conditions[0] == conditions[1]
             && (written.contains(.offVariation) || written.contains(.plans))
-        let keepsPlans = old?.mainPlans == new.mainPlans
-        for field in written where !(field == .rules && keepsRules || field == .plans && keepsPlans)
-        {
+        let edited = old.map(new.editedFields) ?? written
+        for field in written where edited.contains(field) && !(field == .rules && keepsRules) {
             self.expect(
                 self.journal.files.takenBack[id]?[field]?.contains(new.value(of: field)) != true,
                 .staysOff,
                 "a repeated file brought back \(field.rawValue) of \(id)"
+            )
+        }
+        if let old, let share = self.journal.files.shares[id], !old.mainPlans.isEmpty,
+            self.call?.body["ignore"] != .null
+        {
+            self.expect(
+                new.rollout <= share
+                    || !new.mainPlans.isEmpty && new.mainPlans.isSubset(of: old.mainPlans),
+                .widening,
+                "a repeated file gave other plans the \(new.rollout) % of \(id) that it ignores"
             )
         }
         guard let stored = set.flatMap({ self.before.store.changeSet($0, of: "acme") }),

@@ -46,6 +46,8 @@ struct FileJournal {
     private(set) var bases: [FlagID: Base] = [:]
     /// The earlier values of the fields whose last change was a rollback or an undo.
     private(set) var takenBack: [FlagID: [Flag.Field: Set<Value>]] = [:]
+    /// The highest rollout that the plans of a flag's last entry have had, if that was applied at once.
+    private(set) var shares: [FlagID: RolloutPercentage] = [:]
     private var earlier: [FlagID: [Flag.Field: Set<Value>]] = [:]
 
     mutating func note(_ turn: Turn) {
@@ -55,14 +57,22 @@ struct FileJournal {
                 self.takenBack[id] = nil
                 continue
             }
+            let edited = new.editedFields(since: old)
             for field in new.changedFields(since: old) {
                 self.earlier[id, default: [:]][field, default: []].insert(old.value(of: field))
                 self.takenBack[id, default: [:]][field] =
-                    turn.takesBack(id) ? self.earlier[id]?[field] : nil
+                    turn.takesBack(id) && edited.contains(field) ? self.earlier[id]?[field] : nil
             }
         }
         self.bases = self.bases.filter { turn.after.store.environment($0.key.environment) != nil }
         for id in self.bases.keys where !turn.ran.isEmpty { self.bases[id]?.isPending = false }
+        // A change that has waited can be one of older files.
+        if !turn.ran.isEmpty { self.shares = [:] }
+        for (id, share) in self.shares {
+            guard let flag = turn.after.flag(id), flag.mainPlans == self.sent[id]?.entry.plans
+            else { continue }
+            self.shares[id] = max(share, flag.rollout)
+        }
         guard let call = turn.call, let answer = turn.answer, answer.isSuccess else { return }
         let set = UInt64(answer.body["id"].text).map { Revision($0) }
         if call.hasSource, call.query.contains("prune") {
@@ -75,6 +85,9 @@ struct FileJournal {
         }
         for (id, entry) in call.entries {
             self.sent[id] = (entry, set)
+            self.shares[id] = turn.after.flag(id).flatMap {
+                call.isImmediate && $0.mainPlans == entry.plans ? $0.rollout : nil
+            }
             let isLeftOut = answer.body["drift"].items.contains {
                 $0["subject"].text == id.key && $0["fields"].items.isEmpty
             }
@@ -137,6 +150,19 @@ extension Flag {
 
     /// Those of the group that has its rollout.
     var mainPlans: Set<String> { self.groupPlans[0] }
+
+    /// The fields that differ from another version, without the lists that are only stored in another form.
+    func editedFields(since old: Flag) -> [Flag.Field] {
+        let forms = [self, old].map { stored in
+            var flag = stored.withListsInPlace()
+            flag.audience = stored.rolloutAudience
+            let copies = Set(flag.targeting.targets.flatMap { $0.values.compactMap($0.override) })
+            flag.targeting.overrides.removeAll(where: copies.contains)
+            return flag
+        }
+        let edited = forms[0].changedFields(since: forms[1])
+        return self.changedFields(since: old).filter { $0 == .rules || edited.contains($0) }
+    }
 }
 
 extension StoredChangeSet {
