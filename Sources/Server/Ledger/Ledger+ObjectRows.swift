@@ -28,6 +28,17 @@ package struct ObjectRow {
         self.after = Ledger.document(try row.text("new_value"))
         (self.source, self.change) = (set?.source ?? "", set?.id ?? self.revision)
     }
+
+    /// This edit and the one before it as one; `nil` unless one change set has made both.
+    package func joined(with earlier: ObjectRow) -> ObjectRow? {
+        guard self.change == earlier.change,
+            ![self.before, self.after, earlier.before].contains(.null)
+        else { return nil }
+        var row = self
+        row.before = .object(of: self.before.fields.merging(earlier.before.fields) { $1 })
+        row.after = .object(of: earlier.after.fields.merging(self.after.fields) { $1 })
+        return row
+    }
 }
 
 extension Ledger {

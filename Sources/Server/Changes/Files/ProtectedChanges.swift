@@ -118,6 +118,7 @@ struct ProtectedChanges: Sendable {
                 return searches[object]?.isOpen == true
             }
         }
+        for object in searches.keys { searches[object]?.finishUndo() }
         var causes: DriftCauses = searches.compactMapValues { search in
             let whole = ObjectFields.existence
             if search.isArchived, search.open.contains(whole) { return [whole: .archived] }
@@ -202,6 +203,8 @@ private struct Search {
     /// The lists of that rollout's audience that a person has changed last, with the revision.
     var limited: [String: Revision] = [:]
     var causes: [String: DriftCause] = [:]
+    /// The rows of an undo so far, as one: each alone can only move a list to another field.
+    var undo: ObjectRow?
 
     var isOpen: Bool {
         !self.open.isEmpty || self.stops?.isOpen == true
@@ -233,11 +236,25 @@ private struct Search {
         }
     }
 
+    /// Takes the next older change of the object.
+    mutating func take(_ row: ObjectRow) {
+        self.stops?.take(row)
+        if self.history != nil, let whole = self.undo?.joined(with: row) {
+            self.undo = whole
+            return
+        }
+        self.finishUndo()
+        if row.source == UndoRequest.source { self.undo = row } else { self.compare(row) }
+    }
+
+    mutating func finishUndo() {
+        if let row = self.undo.take() { self.compare(row) }
+    }
+
     /// Protects the fields that were taken back last, if the file has one of their earlier values.
     ///
     /// Any earlier value counts, because people often try a fix before they roll back.
-    mutating func take(_ row: ObjectRow) {
-        self.stops?.take(row)
+    private mutating func compare(_ row: ObjectRow) {
         guard !self.open.isEmpty else { return }
         let (before, after) = self.versions(in: row)
         for name in before.differing(from: after).intersection(self.open) {
