@@ -57,6 +57,15 @@ struct SourceAudienceTests {
         #expect(try self.served("A", "B").map { $0 > 0 } == [false, true])
     }
 
+    @Test func aScheduledAudienceIsNotTakenForAPilot() throws {
+        try self.commit("A, B")
+        try self.run("rollout pay 20", "on pay --plan A")
+        let share = try self.served("B")[0]
+        try self.commit("A", "--at 3h")
+        try self.commit("")
+        #expect(try self.served("A", "B", "C") == [40, share, share])
+    }
+
     @Test func aFirstAudienceIsWrittenBehindAMovedOverride() throws {
         try self.commit("")
         try self.run("override set pay on --for company=bank", "off pay --region MX")

@@ -186,7 +186,8 @@ extension Flag {
     fileprivate func share(ofGroup condition: [Clause]) -> RolloutPercentage? {
         guard self.hasGroupRules, !condition.isEmpty else { return nil }
         let main = FlagGroups(self).main
-        guard !main.condition.isSame(as: condition) else { return main.share }
+        // Within the rollout, a larger share can be that of a pilot.
+        guard !condition.implies(main.condition) else { return main.share }
         let share = FlagShares(self).share(of: condition)
         return share > .none ? share : nil
     }

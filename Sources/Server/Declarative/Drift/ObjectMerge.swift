@@ -136,12 +136,14 @@ struct ObjectMerge {
         self.record.earlier[key] = settled
         if let base {
             if isWhole ? base.hashes == self.record.hashes : base.matches(name, in: self.file) {
+                self.record.sets[key] = base.sets[key]
                 if let set = base.sets[key], isOwed(set, self.object, base.contestable(name)) {
                     if cause?.isLater(than: set) != true { cause = nil }
+                    // The value has taken effect in another way, and was taken back.
+                    if case .rollback = cause { self.record.sets[key] = nil }
                 } else if cause == nil || cause == .archived || cause?.isStop == true {
                     cause = .unchanged
                 }
-                self.record.sets[key] = base.sets[key]
             } else if !isWhole, self.record.hashes[key] == settled {
                 // A revert only withdraws an edit that never took effect.
                 cause = cause ?? .unchanged
