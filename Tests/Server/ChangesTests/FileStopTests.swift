@@ -159,6 +159,21 @@ struct FileStopTests {
         )
     }
 
+    @Test func aRemovedTesterIsNamedWhileAnOverrideRepeatsIt() throws {
+        try self.apply(overrides: "{level: plan, subject: A, variation: 'on'}")
+        try self.admin.run("flag off pay --company bank")
+        let warning = try self.admin.command("flag update pay --remove-target qa1").error
+        #expect(warning.contains("an override still decides flag pay for user qa1"))
+    }
+
+    @Test func anUndoneExceptionLeavesTheOverridesToTheFile() throws {
+        try self.apply(rules: "", overrides: "{level: plan, subject: A, variation: 'on'}")
+        try self.admin.run("flag off pay --role GUEST")
+        try self.admin.run("undo")
+        try self.apply(rules: "")
+        #expect(try self.served("--user u --plan A") == [false])
+    }
+
     @Test func aSourceEndsAnOverrideThatItHasTakenOver() throws {
         try self.apply("--source git")
         try self.admin.run("flag override set pay off --for company=bank")

@@ -1,6 +1,7 @@
 internal import BanderaReleases
 internal import FlagStore
 package import Flags
+internal import Merging
 
 extension HistoryRow {
     /// Consequences of a flag's change that its difference does not show.
@@ -20,6 +21,9 @@ extension HistoryRow {
         if !overruled.isEmpty {
             warnings.append(.overrulesExceptions(before.key, overruled.phrase { $1 }))
         }
+        if case .updateFlag = command, case let rows = self.unlisted(since: before), !rows.isEmpty {
+            warnings.append(.overrideOutlastsTarget(before.key, rows.phrase { $1 }))
+        }
         let sides = [
             (before.onVariation, self.after.onVariation),
             (before.offVariation, self.after.offVariation),
@@ -33,6 +37,18 @@ extension HistoryRow {
             }
         }
         return warnings
+    }
+
+    /// The overrides that repeated a target which has ended.
+    private func unlisted(since before: Flag) -> [RecipientRow] {
+        let flag = self.after
+        guard !flag.targeting.overrides.isEmpty, flag.targeting.targets != before.targeting.targets
+        else { return [] }
+        let ended = before.targetsAsOverrides.subtracting(
+            flag.withListsInPlace().targetsAsOverrides
+        )
+        return flag.rankedOverrides.map { $0.filter(ended.contains) }.filter { !$0.isEmpty }
+            .compactMap { RecipientRow(.overrides($0), of: flag) }
     }
 
     /// The exceptions before which it puts the override of a plan.
@@ -68,6 +84,10 @@ extension Phrase {
             "the override gives flag {0} to the whole plan, although it is off for {1}; to keep that, turn the flag off for them again afterward",
         es:
             "el override da el flag {0} a todo el plan, aunque está apagado para {1}; para conservar eso, vuelve a apagar el flag para ellos después"
+    )
+    fileprivate static let overrideOutlastsTarget = Phrase(
+        en: "an override still decides flag {0} for {1}; 'flag override remove' ends it",
+        es: "un override sigue decidiendo el flag {0} para {1}; 'flag override remove' lo quita"
     )
     fileprivate static let keepsVariation = Phrase(
         en: "flag {0} still serves {1} to {2}; --value and --default move such users too",

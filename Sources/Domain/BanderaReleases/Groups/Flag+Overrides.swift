@@ -23,6 +23,11 @@ extension Flag {
         if flag.targeting.overrides.count <= FlagsLimits.overridesPerFlagMax { self = flag }
     }
 
+    /// The overrides that would repeat its targets.
+    package var targetsAsOverrides: Set<Override> {
+        Set(self.targeting.targets.flatMap { $0.values.compactMap($0.override) })
+    }
+
     /// The IDs that have no override at a level.
     package func withoutOverride(_ ids: [String], at level: OverrideLevel) -> [String] {
         var taken = Set(self.targeting.overrides.filter { $0.level == level }.map(\.subject))

@@ -156,8 +156,7 @@ extension Flag {
         let forms = [self, old].map { stored in
             var flag = stored.withListsInPlace()
             flag.audience = stored.rolloutAudience
-            let copies = Set(flag.targeting.targets.flatMap { $0.values.compactMap($0.override) })
-            flag.targeting.overrides.removeAll(where: copies.contains)
+            flag.targeting.overrides.removeAll(where: flag.targetsAsOverrides.contains)
             return flag
         }
         let edited = forms[0].changedFields(since: forms[1])
