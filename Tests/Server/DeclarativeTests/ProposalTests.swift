@@ -25,6 +25,15 @@ struct ProposalTests {
         #expect(try admin.output("proposal show \(launch) -o table").contains("but would fail now"))
     }
 
+    @Test func aPlanLeavesOutAScheduleThatLacksApprovals() throws {
+        let admin = try Acme.start()
+        try admin.run("flag create pay")
+        try admin.run("flag activate pay --at 1d")
+        try admin.requireApproval()
+        let warning = try admin.command("flag activate pay --at 2d --propose").error
+        #expect(warning.contains("but would fail now") && !warning.contains("changes nothing"))
+    }
+
     @Test func aScheduleNeedsTheApprovalsOfItsTime() throws {
         let admin = try Acme.start()
         try admin.run("flag create pay")

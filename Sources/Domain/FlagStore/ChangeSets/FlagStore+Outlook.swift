@@ -125,6 +125,7 @@ package struct Outlook: Sendable {
             }
             all += effects
         }
+        guard set.isReviewed || run.environmentToAsk == nil else { return nil }
         self.shared = SharedStore(run.store)
         self.count += UInt64(parts.count)
         if self.present.rules.mergesWaitingChanges {
