@@ -69,6 +69,8 @@ extension Turn {
                         $0.set.at == stored.set.at && $0.plans(of: id, in: self.before) == plans
                     }
                         || self.after.flag(id)?.mainPlans == plans
+                        // An earlier proposal of these files can have changed them.
+                        || self.after.flag(id)?.mainPlans == entry.plans
                         || overwrite?.plans(of: id, in: self.before) == plans
                         || self.answer?.mentions("cannot be scheduled again") == true,
                     .source,
@@ -99,7 +101,7 @@ extension Turn {
         // With one variation on both sides, all groups get the same, and cannot be told from exceptions.
         let hasSides = old.onVariation != old.offVariation
         if !hasSides, edited.contains(.plans) {
-            others.subtract(Flag.audienceFields.inOrder + [.rules])
+            others.subtract(Flag.audienceFields.inOrder + [.rules, .rollout])
         }
         self.expect(
             others.isEmpty,
