@@ -86,6 +86,30 @@ struct FileStopTests {
         #expect(try edit()["state"] == "unchanged")
     }
 
+    @Test(arguments: ["{level: plan, subject: B, variation: 'on'}", ""], ["", "--source git"])
+    func newListsGoBehindANamedRule(override: String, options: String) throws {
+        try self.apply(options)
+        try self.admin.command(
+            "flag update pay",
+            ["--rule", "incident: company in bank -> off", "--rule", "plan in A"]
+        )
+        let edit = {
+            try self.apply(
+                options,
+                testers: override.isEmpty ? "qa1, ana" : "qa1",
+                overrides: override
+            )
+        }
+        _ = try edit()
+        let users = ["ana --company bank", "ana --company shop", "qa1 --company bank"]
+        #expect(
+            try users.flatMap { try self.served("--user \($0) --plan B") } == [false, true, true]
+        )
+        #expect(try edit()["state"] == "unchanged")
+        try self.apply(options)
+        #expect(try self.served("--user ana --company shop --plan B") == [false])
+    }
+
     @Test(arguments: [("on", ""), ("", "on")], ["", "--source git"])
     func anEditOfTheSameOverrideLeavesIt(edit: (String, String), options: String) throws {
         let apply = { (variation: String) in
@@ -147,6 +171,55 @@ struct FileStopTests {
         try self.admin.run("flag off pay --segment incident")
         try self.admin.command("apply -f - --prune \(options)", input: file)
         #expect(try self.served("--user i1", "--user i2") == [false, true])
+    }
+
+    /// Applies a blocklist and, unless its key is empty, a flag that is off for it.
+    @discardableResult
+    private func prune(
+        _ command: String,
+        blocklist key: String,
+        _ ids: [String]
+    ) throws -> User.Outcome {
+        let file = """
+            segments: [{key: \(key), included: [\(ids.joined(separator: ", "))]}]
+            flags: [{key: pay, enabled: true, status: active, rollout_percentage: 100, rules: ['segment \(key) -> off']}]
+            """
+        return try self.admin.outcome(
+            "\(command) -f - --prune",
+            input: key.isEmpty ? "segments: []\nflags: []" : file
+        )
+    }
+
+    @Test(arguments: ["", "--source git"], [1, 17_000])
+    func aRenamedBlocklistNeedsTheIDsOfPeople(options: String, size: Int) throws {
+        let ids = (0..<size).map { "u\($0)" }
+        try self.prune("apply \(options)", blocklist: "blocked", ids)
+        try self.admin.run("segment add blocked ana")
+        for command in ["diff", "apply"] {
+            let answer = try self.prune("\(command) \(options)", blocklist: "fraud", ids)
+            #expect(answer.error.contains("segment blocked") && answer.error.contains("ana"))
+        }
+        #expect(try self.served("--user ana") == [false])
+        try self.prune("apply \(options)", blocklist: "fraud", ids + ["ana"])
+        #expect(try self.admin.run("segment list")["segments"].each("key") == ["fraud"])
+        #expect(try self.served("--user ana", "--user eva") == [false, true])
+    }
+
+    @Test(arguments: ["taken over", "overwritten", "archived"])
+    func aBlocklistIsPrunedKnowingly(way: String) throws {
+        try self.prune("apply --source git", blocklist: "blocked", ["eva"])
+        try self.admin.run("segment add blocked ana")
+        if way == "taken over" {
+            try self.prune("apply --source git", blocklist: "blocked", ["eva", "ana"])
+        }
+        try self.prune(
+            "apply --source git \(way == "overwritten" ? "--overwrite" : "")",
+            blocklist: way == "archived" ? "" : "fraud",
+            ["eva"]
+        )
+        #expect(
+            try !self.admin.run("segment list")["segments"].each("key").array.contains("blocked")
+        )
     }
 
     @Test func aFileRepeatsNoUndoneEditBesideAnException() throws {

@@ -100,10 +100,11 @@ extension ApplyRequest: ChangeSetRequest {
                 revision: planning.store.applied,
                 state: ChangeResponse.planned
             )
-            answer.drift = FileDrift.list(
-                try protected.result(reading: ledger).wholeCauses,
-                of: owner
-            )
+            let found = try protected.result(reading: ledger)
+            try Status.declaring { () throws(FileFailure) in
+                if let failure = found.pruned.failure(for: nil) { throw failure }
+            }
+            answer.drift = FileDrift.list(found.wholeCauses, of: owner)
             return answer
         }
     }

@@ -21,6 +21,8 @@ struct FileComparison: Sendable {
     let plan: FilePlan
     let source: NamedSource?
     private let owner: String
+    /// The refusal of the segments that the files prune.
+    private let pruning: FileFailure?
     /// The searches for changes that others made after an export.
     private let searches: [HistorySearch]
     /// The answer that follows from the files alone.
@@ -36,6 +38,8 @@ struct FileComparison: Sendable {
         let (causes, merged) = (source?.merge.causes ?? whole, source?.merge.merged ?? [:])
         let drift = FileDrift.list(causes, of: all.owner)
         let protected = found.leaving(source?.merge.known ?? [])
+        let pruning = found.pruned.failure(for: source?.merge)
+        self.pruning = pruning
         self.plan = try Status.declaring { () throws(FileFailure) in
             let plan = try all.plan.keeping([all.owner: drift], merged: merged) { step, flag in
                 let object = step.change.object
@@ -53,6 +57,7 @@ struct FileComparison: Sendable {
             }
             if !plan.request.comparesOnly {
                 try ApplyPlan.checkRollbacks(in: plan.steps, from: plan.current)
+                if let pruning { throw pruning }
             }
             return plan
         }
@@ -135,6 +140,7 @@ struct FileComparison: Sendable {
         do throws(Status) {
             try Status.declaring { () throws(FileFailure) in
                 try ApplyPlan.checkRollbacks(in: self.plan.steps, from: self.plan.current)
+                if let pruning { throw pruning }
             }
             let amended = (try? self.source?.withoutSchedules(context)) ?? context
             let plan = try ChangePlan(

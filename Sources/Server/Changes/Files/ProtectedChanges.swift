@@ -30,6 +30,7 @@ struct ProtectedChanges: Sendable {
     ) throws(Status) {
         self.owner = owner
         self.context = context
+        let removed = Set(differences.filter { $0.after == .null }.map(\.object))
         for change in differences {
             let object = change.object
             // Every caller who can write can also read the history.
@@ -69,6 +70,7 @@ struct ProtectedChanges: Sendable {
                     of: object.subject,
                     in: place,
                     to: change.after,
+                    removing: removed,
                     context.store,
                     mustStay: mustStay
                 )
@@ -139,11 +141,13 @@ struct ProtectedChanges: Sendable {
                 causes[segment] = [ObjectFields.existence: .turnedOff(revision)]
             }
         }
+        let segments = try self.segmentStops(reading: ledger)
         return Protection(
             causes,
             stops: searches.compactMapValues(\.stops),
-            segments: try self.segmentStops(reading: ledger),
-            scheduled: searches.mapValues(\.scheduled)
+            segments: segments.filter { !$1.isPruned },
+            scheduled: searches.mapValues(\.scheduled),
+            pruned: PrunedStops(segments, lackingIn: searches.mapValues(\.wanted), except: causes)
         )
     }
 

@@ -12,14 +12,18 @@ struct Protection: Sendable {
     private var segments: [ChangedObject: SegmentStopSearch]
     /// The schedules of a flag's lists, by the name and the JSON of each.
     private var scheduled: [ChangedObject: [[String]: Revision]]
+    /// The objects whose named rules a source decides.
+    private var known: Set<ChangedObject> = []
+    let pruned: PrunedStops
 
     init(
         _ causes: DriftCauses = [:],
         stops: [ChangedObject: StopSearch] = [:],
         segments: [ChangedObject: SegmentStopSearch] = [:],
-        scheduled: [ChangedObject: [[String]: Revision]] = [:]
+        scheduled: [ChangedObject: [[String]: Revision]] = [:],
+        pruned: PrunedStops = PrunedStops()
     ) {
-        (self.causes, self.scheduled) = (causes, scheduled)
+        (self.causes, self.scheduled, self.pruned) = (causes, scheduled, pruned)
         // An object that is left out has no other drift.
         self.stops = stops.filter {
             !$1.found.isEmpty && causes[$0]?[ObjectFields.existence] == nil
@@ -41,11 +45,8 @@ struct Protection: Sendable {
     /// Leaves the named rules and the IDs of some objects to a source, which knows whether its files have removed them.
     func leaving(_ known: Set<ChangedObject>) -> Protection {
         var rest = self
-        for object in known {
-            (rest.stops[object], rest.scheduled[object]) = (
-                self.stops[object]?.withoutNamedRules, nil
-            )
-        }
+        rest.known = known
+        rest.scheduled = self.scheduled.filter { !known.contains($0.key) }
         rest.segments = self.segments.filter {
             !known.contains(ChangedObject(.segment, $1.wholeKey, in: $0.environment))
         }
@@ -73,7 +74,7 @@ struct Protection: Sendable {
         kept: FieldSet<Flag.Field>,
         ignored: FieldSet<Flag.Field>
     ) -> [String: DriftCause] {
-        guard let search = self.stops[object] else { return [:] }
+        guard let search = self.search(of: object, for: flag) else { return [:] }
         let given = Flag(unstored: flag).stops
         flag.keep(
             Set(search.found.keys),
@@ -98,13 +99,18 @@ struct Protection: Sendable {
     /// The same for a flag whose lists were merged, and can lack a stop only where both sides have changed one element.
     func amend(merged flag: inout FlagDefinition, of object: ChangedObject) -> [String: DriftCause]
     {
-        guard let search = self.stops[object] else { return [:] }
+        guard let search = self.search(of: object, for: flag) else { return [:] }
         let merged = Flag(unstored: flag)
         let given = merged.stops
         let causes = search.causes { $0.isInList && given[$0] == nil }
         guard !causes.isEmpty else { return [:] }
         flag.keep(Set(search.found.keys), of: search.present, against: merged, kept: [])
         return causes
+    }
+
+    private func search(of object: ChangedObject, for flag: FlagDefinition) -> StopSearch? {
+        let search = self.stops[object]
+        return self.known.contains(object) ? search?.withoutNamedRules(lackingIn: flag) : search
     }
 
     private func adding(_ isCounted: (FlagStop) -> Bool) -> DriftCauses {

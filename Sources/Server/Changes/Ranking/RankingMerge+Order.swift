@@ -16,6 +16,8 @@ extension RankingMerge {
         let isOwn: Bool
         /// Whether the mixed definition lacked it.
         let isAdded: Bool
+        /// Whether it is an exception, or a named rule that stays like one.
+        let turnsOff: Bool
     }
 
     /// Sorts the rows, and says whether that changed their order.
@@ -53,11 +55,11 @@ extension RankingMerge {
         if let one = first.inSource, let other = second.inSource { return other < one }
         // Whoever named a user or a company in the source did not know of the target's exception.
         let yields = { (node: Node, other: Node) in
-            !(node.isOwn && node.row.turnsOff)
+            !(node.isOwn && node.turnsOff)
                 && other.row.outranks(node.row, movesCompanies: canMove || node.inTarget != nil)
         }
-        if second.row.turnsOff { return !yields(second, first) }
-        return (first.row.turnsOff || first.isAdded) && yields(first, second)
+        if second.turnsOff { return !yields(second, first) }
+        return (first.turnsOff || first.isAdded) && yields(first, second)
     }
 
     /// Whether an exception goes before a row that precedes it in the target, because the source has moved it up.
@@ -103,7 +105,9 @@ extension RankingMerge {
                             isOwn: inTarget != nil
                                 && (isKept || inSource == nil || self.stays(row)
                                     || row.form == .copy && row.share == .none),
-                            isAdded: index < added
+                            isAdded: index < added,
+                            turnsOff: row.turnsOff
+                                || self.stays(row) && row.isNamedStop && row.own?.rule.clauses != []
                         )
                     )
                 }

@@ -7,6 +7,8 @@ internal import Ledger
 struct SegmentStopSearch: Sendable {
     /// The key of the segment, if the stored one is a part of it.
     let wholeKey: String
+    /// Whether the whole segment ends.
+    let isPruned: Bool
     /// By the name of their list: the entries that must stay, and the last revision that added one.
     private(set) var found: [String: (entries: [Value], revision: Revision)] = [:]
     private let mustStay: @Sendable (ObjectRow) -> Bool
@@ -15,25 +17,39 @@ struct SegmentStopSearch: Sendable {
 
     /// `nil` if the other version has all exclusions, and all members of a segment for which a flag is off.
     ///
-    /// - Parameter mustStay: whether the entries that a change has added must stay.
+    /// - Parameters:
+    ///   - removed: the objects that end with that version.
+    ///   - mustStay: whether the entries that a change has added must stay.
     init?(
         of key: String,
         in place: EnvironmentID,
         to version: Value,
+        removing removed: Set<ChangedObject>,
         _ store: FlagStore,
         mustStay: @escaping @Sendable (ObjectRow) -> Bool
     ) {
         guard let present = store.segment(place, key)?.definition else { return nil }
         (self.wholeKey, self.mustStay) = (present.wholeKey, mustStay)
         // A part also ends when its list becomes short.
-        guard version != .null || present.wholeKey != key else { return nil }
+        let isPruned = removed.contains(
+            ChangedObject(.segment, present.wholeKey, in: place.environment)
+        )
+        self.isPruned = isPruned
+        lazy var flags = store.flags(reachedFrom: [.segment(present.wholeKey)], in: place)
+            .compactMap { store.flag(place, $0)?.flag }
+            .filter {
+                let object = ChangedObject(.flag, $0.key.rawValue, in: place.environment)
+                return !isPruned || !$0.isArchived && !removed.contains(object)
+            }
+        guard !isPruned || !flags.isEmpty else { return nil }
         let document = present.joined(with: []).document
         for name in ["excluded", "included", "rules"] {
             let lacking = Set(Self.list(name, of: document)).subtracting(
                 Self.list(name, of: version)
             )
             guard !lacking.isEmpty,
-                name == "excluded" || store.hasStop(forSegment: self.wholeKey, in: place)
+                name == "excluded"
+                    || store.hasStop(forSegment: self.wholeKey, among: flags, in: place)
             else { continue }
             self.open[name] = lacking
         }
@@ -87,12 +103,14 @@ extension SegmentDefinition {
 
 extension FlagStore {
     /// Whether a rule keeps a flag from the members of a segment, directly or through other segments.
-    fileprivate func hasStop(forSegment key: String, in place: EnvironmentID) -> Bool {
-        var open = self.flags(reachedFrom: [.segment(key)], in: place)
-            .compactMap { self.flag(place, $0)?.flag }
-            .flatMap { flag in
-                flag.targeting.rules.map { ($0.clauses, flag.share(of: $0.serve) == .none) }
-            }
+    fileprivate func hasStop(
+        forSegment key: String,
+        among flags: [Flag],
+        in place: EnvironmentID
+    ) -> Bool {
+        var open = flags.flatMap { flag in
+            flag.targeting.rules.map { ($0.clauses, flag.share(of: $0.serve) == .none) }
+        }
         // The segments whose members are stopped, and the others.
         var reached: [Bool: Set<String>] = [:]
         while let (clauses, isOff) = open.popLast() {

@@ -54,10 +54,11 @@ struct StopSearch: Sendable {
         }
     }
 
-    /// The same search without the rules that have a name.
-    var withoutNamedRules: StopSearch {
+    /// The same search without the named rules that a version lacks.
+    func withoutNamedRules(lackingIn version: FlagDefinition) -> StopSearch {
         var search = self
-        search.found = self.found.filter { $0.key.name == nil }
+        let given = Flag(unstored: version).stops
+        search.found = self.found.filter { $0.key.name == nil || given[$0.key] != nil }
         return search
     }
 

@@ -29,8 +29,9 @@ extension Phrase {
     )
     static let endByTurningOn = Phrase(en: "turn the flag on", es: "enciende el flag")
     static let endException = Phrase(
-        en: "remove the flag's exception, rule or override",
-        es: "quita la excepción, la regla o el override del flag"
+        en: "run 'flag remove-exception' for an exception, remove an override or a named rule",
+        es:
+            "ejecuta 'flag remove-exception' para una excepción, quita un override o una regla con nombre"
     )
     static let endInSegment = Phrase(en: "edit the segment", es: "edita el segmento")
     static let driftOfAudience = Phrase(
