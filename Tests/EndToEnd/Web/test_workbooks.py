@@ -130,7 +130,7 @@ def test_a_merged_cell_counts_for_each_of_its_rows(organization, tmp_path):
     book.save(tmp_path / "companies.xlsx")
     bandera("company", "import", tmp_path / "companies.xlsx", "--organization", organization.name)
     companies = bandera("company", "list", "--organization", organization.name)["companies"]
-    assert [company["region"] for company in companies] == ["MX", "MX", ""]
+    assert [company.get("region") for company in companies] == ["MX", "MX", None]
 
 
 def replacing(name, *pieces):
