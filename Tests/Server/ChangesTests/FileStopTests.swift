@@ -132,6 +132,34 @@ struct FileStopTests {
         }
     }
 
+    @Test(
+        arguments: ["deny: company in farm -> off", "blocked: company in farm, shop -> off"],
+        ["", "--source git"]
+    )
+    func anEditOfAWiderNamedRuleLeavesIt(rule: String, options: String) throws {
+        try self.apply(options, rules: "'blocked: company in farm -> off', 'plan in A'")
+        try self.admin.command(
+            "flag update pay",
+            ["--add-rule", "blocked: company in farm, bank -> off"]
+        )
+        let edit = { try self.apply(options, rules: "'\(rule)', 'plan in A'") }
+        _ = try edit()
+        #expect(
+            try self.served(Self.stopped, "--user u --plan A --company shop")
+                == [false, !rule.contains("shop")]
+        )
+        #expect(try edit()["state"] == "unchanged")
+    }
+
+    @Test(arguments: ["", "--source git"]) func aNewNameOfTheSameRuleLeavesIt(
+        options: String
+    ) throws {
+        try self.apply(options, rules: "'beta: plan in A -> on'")
+        try self.admin.command("flag update pay", ["--add-rule", "beta: plan in A -> off"])
+        try self.apply(options, rules: "'pilot: plan in A -> on'")
+        #expect(try self.served("--user u --plan A") == [false])
+    }
+
     @Test func aSourceEndsARuleThatItHasTakenOver() throws {
         try self.apply("--source git", rules: "'beta: plan in A -> on'")
         try self.admin.command("flag update pay", ["--add-rule", "beta: plan in A -> off"])
@@ -171,55 +199,6 @@ struct FileStopTests {
         try self.admin.run("flag off pay --segment incident")
         try self.admin.command("apply -f - --prune \(options)", input: file)
         #expect(try self.served("--user i1", "--user i2") == [false, true])
-    }
-
-    /// Applies a blocklist and, unless its key is empty, a flag that is off for it.
-    @discardableResult
-    private func prune(
-        _ command: String,
-        blocklist key: String,
-        _ ids: [String]
-    ) throws -> User.Outcome {
-        let file = """
-            segments: [{key: \(key), included: [\(ids.joined(separator: ", "))]}]
-            flags: [{key: pay, enabled: true, status: active, rollout_percentage: 100, rules: ['segment \(key) -> off']}]
-            """
-        return try self.admin.outcome(
-            "\(command) -f - --prune",
-            input: key.isEmpty ? "segments: []\nflags: []" : file
-        )
-    }
-
-    @Test(arguments: ["", "--source git"], [1, 17_000])
-    func aRenamedBlocklistNeedsTheIDsOfPeople(options: String, size: Int) throws {
-        let ids = (0..<size).map { "u\($0)" }
-        try self.prune("apply \(options)", blocklist: "blocked", ids)
-        try self.admin.run("segment add blocked ana")
-        for command in ["diff", "apply"] {
-            let answer = try self.prune("\(command) \(options)", blocklist: "fraud", ids)
-            #expect(answer.error.contains("segment blocked") && answer.error.contains("ana"))
-        }
-        #expect(try self.served("--user ana") == [false])
-        try self.prune("apply \(options)", blocklist: "fraud", ids + ["ana"])
-        #expect(try self.admin.run("segment list")["segments"].each("key") == ["fraud"])
-        #expect(try self.served("--user ana", "--user eva") == [false, true])
-    }
-
-    @Test(arguments: ["taken over", "overwritten", "archived"])
-    func aBlocklistIsPrunedKnowingly(way: String) throws {
-        try self.prune("apply --source git", blocklist: "blocked", ["eva"])
-        try self.admin.run("segment add blocked ana")
-        if way == "taken over" {
-            try self.prune("apply --source git", blocklist: "blocked", ["eva", "ana"])
-        }
-        try self.prune(
-            "apply --source git \(way == "overwritten" ? "--overwrite" : "")",
-            blocklist: way == "archived" ? "" : "fraud",
-            ["eva"]
-        )
-        #expect(
-            try !self.admin.run("segment list")["segments"].each("key").array.contains("blocked")
-        )
     }
 
     @Test func aFileRepeatsNoUndoneEditBesideAnException() throws {
@@ -337,20 +316,6 @@ struct FileStopTests {
         try self.apply("--source git", rules: rules)
         try self.apply("--source git")
         #expect(try self.served(Self.stopped) == [true])
-    }
-
-    @Test func aWiderNamedRuleStaysBesideTheEditOfAFile() throws {
-        try self.apply(rules: "'blocked: company in farm -> off', 'plan in A'")
-        _ = try self.admin.command(
-            "flag update pay",
-            ["--rule", "blocked: company in farm, bank -> off", "--rule", "plan in A"]
-        )
-        let edit = { try self.apply(rules: "'blocked: company in farm, shop -> off', 'plan in A'") }
-        _ = try edit()
-        #expect(
-            try self.served(Self.stopped, "--user u --plan A --company shop") == [false, false]
-        )
-        #expect(try edit()["state"] == "unchanged")
     }
 
     @Test(arguments: ["", "--source git"], [0, 17_000])

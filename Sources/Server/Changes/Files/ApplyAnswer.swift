@@ -101,10 +101,17 @@ extension ApplyRequest: ChangeSetRequest {
                 state: ChangeResponse.planned
             )
             let found = try protected.result(reading: ledger)
-            try Status.declaring { () throws(FileFailure) in
-                if let failure = found.pruned.failure(for: nil) { throw failure }
+            let causes = found.wholeCauses
+            // The caller keeps the rules that have drift.
+            let written = self.differences.filter {
+                causes[$0.object]?[Flag.Field.rules.rawValue] == nil
             }
-            answer.drift = FileDrift.list(found.wholeCauses, of: owner)
+            try Status.declaring { () throws(FileFailure) in
+                if let failure = found.failure(of: written, of: owner, in: planning.store) {
+                    throw failure
+                }
+            }
+            answer.drift = FileDrift.list(causes, of: owner)
             return answer
         }
     }

@@ -21,8 +21,8 @@ struct FileComparison: Sendable {
     let plan: FilePlan
     let source: NamedSource?
     private let owner: String
-    /// The refusal of the segments that the files prune.
-    private let pruning: FileFailure?
+    /// The refusal of flags that would pass the stops of a segment.
+    private let bypass: FileFailure?
     /// The searches for changes that others made after an export.
     private let searches: [HistorySearch]
     /// The answer that follows from the files alone.
@@ -37,11 +37,9 @@ struct FileComparison: Sendable {
         let source = try NamedSource(of: all.plan, owner: all.owner, protected: whole, in: context)
         let (causes, merged) = (source?.merge.causes ?? whole, source?.merge.merged ?? [:])
         let drift = FileDrift.list(causes, of: all.owner)
-        let protected = found.leaving(source?.merge.known ?? [])
-        let pruning = found.pruned.failure(for: source?.merge)
-        self.pruning = pruning
-        self.plan = try Status.declaring { () throws(FileFailure) in
-            let plan = try all.plan.keeping([all.owner: drift], merged: merged) { step, flag in
+        let protected = source.map { found.leaving(to: $0.merge) } ?? found
+        let plan = try Status.declaring { () throws(FileFailure) in
+            try all.plan.keeping([all.owner: drift], merged: merged) { step, flag in
                 let object = step.change.object
                 let left = (causes[object] ?? [:]).filter { $0.value != .merged }
                 let kept = FieldSet(left.keys.compactMap(ObjectFields.field))
@@ -55,12 +53,13 @@ struct FileComparison: Sendable {
                 let lists = protected.amend(&segment, in: object.environment)
                 return FileDrift.list([object: lists], of: all.owner)
             }
-            if !plan.request.comparesOnly {
-                try ApplyPlan.checkRollbacks(in: plan.steps, from: plan.current)
-                if let pruning { throw pruning }
-            }
-            return plan
         }
+        self.plan = plan
+        self.bypass = protected.failure(
+            of: plan.steps.flatMap(\.stored).map(\.change),
+            of: all.owner,
+            in: context.store
+        )
         self.source = source
         self.owner = all.owner
         self.searches = all.plan.searches(
@@ -72,6 +71,7 @@ struct FileComparison: Sendable {
             revision: context.store.applied,
             state: self.plan.steps.isEmpty ? ChangeResponse.unchanged : ChangeResponse.planned
         )
+        if !plan.request.comparesOnly { try self.checkStops() }
         self.describe(after: all.report, in: context)
     }
 
@@ -109,6 +109,14 @@ struct FileComparison: Sendable {
         }
     }
 
+    /// Refuses steps that end an "off" which drift cannot keep.
+    private func checkStops() throws(Status) {
+        try Status.declaring { () throws(FileFailure) in
+            try ApplyPlan.checkRollbacks(in: self.plan.steps, from: self.plan.current)
+            if let bypass { throw bypass }
+        }
+    }
+
     private mutating func describe(after report: [String], in context: PlanningContext) {
         let plan = self.plan
         let ended = self.source?.ended ?? []
@@ -138,10 +146,7 @@ struct FileComparison: Sendable {
     private func comparison(in context: PlanningContext) -> ChangeResponse {
         var answer = self.answer
         do throws(Status) {
-            try Status.declaring { () throws(FileFailure) in
-                try ApplyPlan.checkRollbacks(in: self.plan.steps, from: self.plan.current)
-                if let pruning { throw pruning }
-            }
+            try self.checkStops()
             let amended = (try? self.source?.withoutSchedules(context)) ?? context
             let plan = try ChangePlan(
                 self.draft,

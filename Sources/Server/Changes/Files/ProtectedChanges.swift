@@ -11,6 +11,7 @@ internal import Service
 /// Finds the differences of files that would end an "off", reverse a rollback or an undo, or make a scheduled change early.
 struct ProtectedChanges: Sendable {
     private let owner: String
+    private let source: String
     private let context: PlanningContext
     private var searches: [ChangedObject: Search] = [:]
     /// By the segment that is stored.
@@ -29,8 +30,10 @@ struct ProtectedChanges: Sendable {
         in context: PlanningContext
     ) throws(Status) {
         self.owner = owner
+        self.source = request.sourceName
         self.context = context
         let removed = Set(differences.filter { $0.after == .null }.map(\.object))
+        var archives: [EnvironmentID: [FlagKey: Flag]] = [:]
         for change in differences {
             let object = change.object
             // Every caller who can write can also read the history.
@@ -66,11 +69,13 @@ struct ProtectedChanges: Sendable {
                     search.widenedShare = flag.flag.rollout
                 }
             } else if object.kind == .segment {
+                let archived = archives[place] ?? context.store.archive(of: place, after: removed)
+                archives[place] = archived
                 self.segments[object] = SegmentStopSearch(
                     of: object.subject,
                     in: place,
                     to: change.after,
-                    removing: removed,
+                    archived: archived,
                     context.store,
                     mustStay: mustStay
                 )
@@ -121,6 +126,15 @@ struct ProtectedChanges: Sendable {
             }
         }
         for object in searches.keys { searches[object]?.finishUndo() }
+        var segments = try self.segmentStops(reading: ledger)
+        if !self.source.isEmpty,
+            !segments.isEmpty || searches.values.contains(where: { $0.stops != nil })
+        {
+            let records = self.context.store.resources(Resource.sourceKind, of: self.owner)
+            let sent = SentElements(by: self.source, records: records)
+            for object in searches.keys { searches[object]?.stops?.leave(sent, of: object) }
+            for object in segments.keys { segments[object]?.leave(sent) }
+        }
         var causes: DriftCauses = searches.compactMapValues { search in
             let whole = ObjectFields.existence
             if search.isArchived, search.open.contains(whole) { return [whole: .archived] }
@@ -132,22 +146,25 @@ struct ProtectedChanges: Sendable {
             }
             return causes.isEmpty ? nil : causes
         }
-        // A stop that stays needs its segments.
-        for (flag, search) in searches.sorted(by: { $0.key.subject < $1.key.subject }) {
-            for (key, revision) in search.stops?.segments ?? [] {
-                let segment = ChangedObject(.segment, key, in: flag.environment)
-                guard let file = searches[segment]?.wanted, file[ObjectFields.existence] == nil
-                else { continue }
-                causes[segment] = [ObjectFields.existence: .turnedOff(revision)]
+        // A stop that stays needs its segments, and so does a flag that returns from the archive.
+        let named = searches.sorted { $0.key.subject < $1.key.subject }.flatMap { flag, search in
+            (search.stops?.segments ?? []).map {
+                (ChangedObject(.segment, $0.key, in: flag.environment), $0.revision)
             }
         }
-        let segments = try self.segmentStops(reading: ledger)
+        let idle = segments.values.filter(\.isIdle).flatMap { search in
+            search.found.values.map { (search.whole, $0.revision) }
+        }
+        for (segment, revision) in idle.sorted(by: { $0.1 < $1.1 }) + named {
+            guard let file = searches[segment]?.wanted, file[ObjectFields.existence] == nil
+            else { continue }
+            causes[segment] = [ObjectFields.existence: .turnedOff(revision)]
+        }
         return Protection(
             causes,
             stops: searches.compactMapValues(\.stops),
-            segments: segments.filter { !$1.isPruned },
-            scheduled: searches.mapValues(\.scheduled),
-            pruned: PrunedStops(segments, lackingIn: searches.mapValues(\.wanted), except: causes)
+            segments: segments,
+            scheduled: searches.mapValues(\.scheduled)
         )
     }
 
@@ -156,9 +173,7 @@ struct ProtectedChanges: Sendable {
         reading ledger: Ledger?
     ) throws(Status) -> [ChangedObject: SegmentStopSearch] {
         var searches = self.segments
-        let wholes = Dictionary(grouping: searches) {
-            ChangedObject(.segment, $1.wholeKey, in: $0.environment)
-        }.mapValues { $0.map(\.key) }
+        let wholes = Dictionary(grouping: searches, by: \.value.whole).mapValues { $0.map(\.key) }
         try Status.reading { () throws(LedgerError) in
             for (whole, objects) in wholes {
                 try ledger?.visitChanges(
@@ -335,6 +350,19 @@ private struct Search {
 }
 
 extension FlagStore {
+    /// The flags with segments that are in the archive after some objects were removed.
+    fileprivate func archive(
+        of place: EnvironmentID,
+        after removed: Set<ChangedObject>
+    ) -> [FlagKey: Flag] {
+        let flags = (self.view(of: place)?.unsortedFlags.map(\.flag) ?? []).filter { flag in
+            (flag.isArchived
+                || removed.contains(ChangedObject(.flag, flag.key.rawValue, in: place.environment)))
+                && !flag.targeting.segmentKeys.isEmpty
+        }
+        return Dictionary(uniqueKeysWithValues: flags.map { ($0.key, $0) })
+    }
+
     /// A command as a file would state it: with the new lists of the rollout's group as its audience, although rules store them.
     fileprivate func stating(_ command: Command, like file: ObjectFields) -> Command {
         guard case .updateFlag(let place, let key, var patch) = command, patch.hasGroupRules,

@@ -1,3 +1,4 @@
+internal import BanderaClientProtocol
 internal import BanderaReleases
 internal import Declarative
 internal import FlagStore
@@ -12,24 +13,20 @@ struct Protection: Sendable {
     private var segments: [ChangedObject: SegmentStopSearch]
     /// The schedules of a flag's lists, by the name and the JSON of each.
     private var scheduled: [ChangedObject: [[String]: Revision]]
-    /// The objects whose named rules a source decides.
-    private var known: Set<ChangedObject> = []
-    let pruned: PrunedStops
 
     init(
         _ causes: DriftCauses = [:],
         stops: [ChangedObject: StopSearch] = [:],
         segments: [ChangedObject: SegmentStopSearch] = [:],
-        scheduled: [ChangedObject: [[String]: Revision]] = [:],
-        pruned: PrunedStops = PrunedStops()
+        scheduled: [ChangedObject: [[String]: Revision]] = [:]
     ) {
-        (self.causes, self.scheduled, self.pruned) = (causes, scheduled, pruned)
+        (self.causes, self.scheduled) = (causes, scheduled)
         // An object that is left out has no other drift.
         self.stops = stops.filter {
             !$1.found.isEmpty && causes[$0]?[ObjectFields.existence] == nil
         }
         self.segments = segments.filter {
-            !$1.found.isEmpty && causes[$0]?[ObjectFields.existence] == nil
+            !$1.found.isEmpty && causes[$1.whole]?[ObjectFields.existence] == nil
         }
         self.causes = self.adding { !$0.isInList }
     }
@@ -42,15 +39,25 @@ struct Protection: Sendable {
         return self.adding(\.isInList).merging(lists) { $0.merging($1) { first, _ in first } }
     }
 
-    /// Leaves the named rules and the IDs of some objects to a source, which knows whether its files have removed them.
-    func leaving(_ known: Set<ChangedObject>) -> Protection {
+    /// The rest beside a source, which knows its schedules, and removes only its own segments.
+    func leaving(to source: SourceMerge) -> Protection {
         var rest = self
-        rest.known = known
-        rest.scheduled = self.scheduled.filter { !known.contains($0.key) }
+        rest.scheduled = self.scheduled.filter { !source.known.contains($0.key) }
         rest.segments = self.segments.filter {
-            !known.contains(ChangedObject(.segment, $1.wholeKey, in: $0.environment))
+            source.causes[$1.whole]?[ObjectFields.existence] == nil
         }
         return rest
+    }
+
+    /// The refusal of changes after which a flag passes the stops of a segment; `nil` if there is none.
+    func failure(
+        of changes: @autoclosure () -> [ObjectChange],
+        of organization: String,
+        in store: FlagStore
+    ) -> FileFailure? {
+        guard !self.segments.isEmpty else { return nil }
+        return BypassedStops(by: changes(), of: organization, in: store)
+            .failure(for: Array(self.segments.values))
     }
 
     /// Gives a segment the IDs and rules that keep a flag from somebody, and returns the causes of those that it lacked.
@@ -59,7 +66,7 @@ struct Protection: Sendable {
         let searches = ([segment.key] + segment.partKeys).compactMap {
             self.segments[ChangedObject(.segment, $0, in: environment)]
         }
-        return segment.keep(searches.filter { [key = segment.key] in $0.wholeKey == key })
+        return segment.keep(searches.filter { [key = segment.key] in $0.whole.subject == key })
             .mapValues(DriftCause.turnedOff)
     }
 
@@ -74,7 +81,7 @@ struct Protection: Sendable {
         kept: FieldSet<Flag.Field>,
         ignored: FieldSet<Flag.Field>
     ) -> [String: DriftCause] {
-        guard let search = self.search(of: object, for: flag) else { return [:] }
+        guard let search = self.stops[object] else { return [:] }
         let given = Flag(unstored: flag).stops
         flag.keep(
             Set(search.found.keys),
@@ -99,18 +106,13 @@ struct Protection: Sendable {
     /// The same for a flag whose lists were merged, and can lack a stop only where both sides have changed one element.
     func amend(merged flag: inout FlagDefinition, of object: ChangedObject) -> [String: DriftCause]
     {
-        guard let search = self.search(of: object, for: flag) else { return [:] }
+        guard let search = self.stops[object] else { return [:] }
         let merged = Flag(unstored: flag)
         let given = merged.stops
         let causes = search.causes { $0.isInList && given[$0] == nil }
         guard !causes.isEmpty else { return [:] }
         flag.keep(Set(search.found.keys), of: search.present, against: merged, kept: [])
         return causes
-    }
-
-    private func search(of object: ChangedObject, for flag: FlagDefinition) -> StopSearch? {
-        let search = self.stops[object]
-        return self.known.contains(object) ? search?.withoutNamedRules(lackingIn: flag) : search
     }
 
     private func adding(_ isCounted: (FlagStop) -> Bool) -> DriftCauses {

@@ -5,10 +5,12 @@ internal import Ledger
 
 /// Finds who added the IDs and rules of a stored segment that keep a flag from somebody, and that another version lacks.
 struct SegmentStopSearch: Sendable {
-    /// The key of the segment, if the stored one is a part of it.
-    let wholeKey: String
-    /// Whether the whole segment ends.
-    let isPruned: Bool
+    static let excluded = "excluded"
+
+    /// The segment, of which the stored one can be a part.
+    let whole: ChangedObject
+    /// Whether only flags in the archive use it afterwards.
+    let isIdle: Bool
     /// By the name of their list: the entries that must stay, and the last revision that added one.
     private(set) var found: [String: (entries: [Value], revision: Revision)] = [:]
     private let mustStay: @Sendable (ObjectRow) -> Bool
@@ -18,42 +20,39 @@ struct SegmentStopSearch: Sendable {
     /// `nil` if the other version has all exclusions, and all members of a segment for which a flag is off.
     ///
     /// - Parameters:
-    ///   - removed: the objects that end with that version.
+    ///   - archived: the flags that are in the archive afterwards, from which they can return.
     ///   - mustStay: whether the entries that a change has added must stay.
     init?(
         of key: String,
         in place: EnvironmentID,
         to version: Value,
-        removing removed: Set<ChangedObject>,
+        archived: [FlagKey: Flag],
         _ store: FlagStore,
         mustStay: @escaping @Sendable (ObjectRow) -> Bool
     ) {
         guard let present = store.segment(place, key)?.definition else { return nil }
-        (self.wholeKey, self.mustStay) = (present.wholeKey, mustStay)
-        // A part also ends when its list becomes short.
-        let isPruned = removed.contains(
-            ChangedObject(.segment, present.wholeKey, in: place.environment)
-        )
-        self.isPruned = isPruned
-        lazy var flags = store.flags(reachedFrom: [.segment(present.wholeKey)], in: place)
-            .compactMap { store.flag(place, $0)?.flag }
-            .filter {
-                let object = ChangedObject(.flag, $0.key.rawValue, in: place.environment)
-                return !isPruned || !$0.isArchived && !removed.contains(object)
-            }
-        guard !isPruned || !flags.isEmpty else { return nil }
         let document = present.joined(with: []).document
-        for name in ["excluded", "included", "rules"] {
+        for name in [Self.excluded, "included", "rules"] {
             let lacking = Set(Self.list(name, of: document)).subtracting(
                 Self.list(name, of: version)
             )
-            guard !lacking.isEmpty,
-                name == "excluded"
-                    || store.hasStop(forSegment: self.wholeKey, among: flags, in: place)
-            else { continue }
-            self.open[name] = lacking
+            self.open[name] = lacking.isEmpty ? nil : lacking
         }
-        guard self.isOpen else { return nil }
+        guard !self.open.isEmpty else { return nil }
+        let whole = present.wholeKey
+        let live = store.flags(reachedFrom: [.segment(whole)], in: place)
+            .filter { archived[$0] == nil }.compactMap { store.flag(place, $0)?.flag }
+        let reach = SegmentReach(of: live + archived.values) {
+            store.segment(place, $0)?.definition
+        }
+        if !reach.stopping.contains(whole) {
+            self.open = self.open.filter { $0.key == Self.excluded }
+        }
+        guard !self.open.isEmpty else { return nil }
+        self.whole = ChangedObject(.segment, whole, in: place.environment)
+        self.isIdle =
+            live.isEmpty && (reach.stopping.contains(whole) || reach.giving.contains(whole))
+        self.mustStay = mustStay
     }
 
     var isOpen: Bool { !self.open.isEmpty }
@@ -69,6 +68,14 @@ struct SegmentStopSearch: Sendable {
             guard row.before != .null, self.mustStay(row) else { continue }
             self.found[name, default: ([], row.revision)].entries += Self.list(name, of: row.after)
                 .filter(added.contains)
+        }
+    }
+
+    /// Leaves the entries that a source has sent to its files.
+    mutating func leave(_ sent: SentElements) {
+        for (name, found) in self.found {
+            let entries = sent.unsent(found.entries, in: name, of: self.whole)
+            self.found[name] = entries.isEmpty ? nil : (entries, found.revision)
         }
     }
 
@@ -98,30 +105,5 @@ extension SegmentDefinition {
         guard let result = try? SegmentDefinition(document: .object(of: fields)) else { return [:] }
         self = result
         return revisions
-    }
-}
-
-extension FlagStore {
-    /// Whether a rule keeps a flag from the members of a segment, directly or through other segments.
-    fileprivate func hasStop(
-        forSegment key: String,
-        among flags: [Flag],
-        in place: EnvironmentID
-    ) -> Bool {
-        var open = flags.flatMap { flag in
-            flag.targeting.rules.map { ($0.clauses, flag.share(of: $0.serve) == .none) }
-        }
-        // The segments whose members are stopped, and the others.
-        var reached: [Bool: Set<String>] = [:]
-        while let (clauses, isOff) = open.popLast() {
-            for clause in clauses where clause.comparison == .segment {
-                let stops = clause.isNegated != isOff
-                for name in clause.texts where reached[stops, default: []].insert(name).inserted {
-                    let rules = self.segment(place, name)?.definition.rules ?? []
-                    open += rules.map { ($0, stops) }
-                }
-            }
-        }
-        return reached[true]?.contains(key) == true
     }
 }

@@ -1,4 +1,6 @@
 internal import BanderaReleases
+internal import Declarative
+internal import FlagStore
 internal import Flags
 internal import Ledger
 
@@ -54,12 +56,16 @@ struct StopSearch: Sendable {
         }
     }
 
-    /// The same search without the named rules that a version lacks.
-    func withoutNamedRules(lackingIn version: FlagDefinition) -> StopSearch {
-        var search = self
-        let given = Flag(unstored: version).stops
-        search.found = self.found.filter { $0.key.name == nil || given[$0.key] != nil }
-        return search
+    /// Leaves the named rules that a source has sent to its files.
+    mutating func leave(_ sent: SentElements, of object: ChangedObject) {
+        let rules = self.present.targeting.rules.filter {
+            self.found[.rule(name: $0.id, $0.clauses.key)] != nil
+        }
+        guard !rules.isEmpty else { return }
+        let unsent = sent.unsent(rules.map(\.document), in: Flag.Field.rules.rawValue, of: object)
+        for rule in rules where !unsent.contains(rule.document) {
+            self.found[.rule(name: rule.id, rule.clauses.key)] = nil
+        }
     }
 
     /// Takes the next older change of the flag.

@@ -104,9 +104,7 @@ extension FileDrift {
 
     /// How a person ends the "off" that it keeps; `nil` if it keeps an audience.
     private var wayOutOfStop: Phrase? {
-        guard self.object.kind == .flag else {
-            return self.fields.isEmpty ? .endException : .endInSegment
-        }
+        guard self.object.kind == .flag else { return .endInSegment }
         guard !self.fields.allSatisfy(ObjectFields.audienceNames.contains) else { return nil }
         let fields = self.fields.compactMap(ObjectFields.field)
         return fields.allSatisfy(Flag.listFields.contains) ? .endException : .endByTurningOn

@@ -104,13 +104,6 @@ package struct SourceMerge: Sendable {
         }
     }
 
-    /// The items that the source's last files did not have in a list of an object.
-    package func unsent(_ items: [Value], in list: String, of object: ChangedObject) -> [Value] {
-        let record = self.own(SourceRecord.name(of: object))
-        let sent = Set(record?.list(hashed: record?.hashes[list])?.entries.map(\.key) ?? [])
-        return ListElement.all(in: items).filter { !sent.contains($0.key) }.map(\.item)
-    }
-
     /// Takes the values that the files have changed out of the source's schedules.
     ///
     /// - Parameters:

@@ -163,6 +163,11 @@ struct SourceRecord: Equatable, Sendable {
         hash.map { self.lists[$0] } ?? ListDigest(of: [])
     }
 
+    /// The elements of a list in the last files, and before each set that was to change it.
+    func versions(of name: String) -> [ListDigest] {
+        ([self.hashes[name]] + self.allStages(of: name).map(\.earlier)).compactMap(self.list)
+    }
+
     /// The field whose change by somebody else ends a waiting edit of it; `nil` for a list that can be merged.
     func contestable(_ name: String) -> Flag.Field? {
         ObjectFields.isList(name) && self.list(hashed: self.earlier[name]) != nil

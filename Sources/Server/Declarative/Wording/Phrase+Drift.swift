@@ -33,7 +33,10 @@ extension Phrase {
         es:
             "ejecuta 'flag remove-exception' para una excepción, quita un override o una regla con nombre"
     )
-    static let endInSegment = Phrase(en: "edit the segment", es: "edita el segmento")
+    static let endInSegment = Phrase(
+        en: "edit the segment or its flag",
+        es: "edita el segmento o su flag"
+    )
     static let driftOfAudience = Phrase(
         en:
             "drift in {0}: not applied, because other users would get the rollout that is for the audience of revision {1}; copy that audience into the file, or use overwrite",
@@ -78,9 +81,9 @@ extension Phrase {
     )
     static let elementChangedOnBothSides = Phrase(
         en:
-            "both the files and the cluster have changed one element in {0}: the files decide it, unless it is an exception",
+            "both the files and the cluster have changed one element in {0}: the files decide it, but what somebody has turned off stays off",
         es:
-            "tanto los archivos como el clúster cambiaron un elemento en {0}: lo deciden los archivos, salvo que sea una excepción"
+            "tanto los archivos como el clúster cambiaron un elemento en {0}: lo deciden los archivos, pero lo que alguien apagó sigue apagado"
     )
     static let takenFromSource = Phrase(
         en: "the source {0} last applied {1}; keep each object in one source",

@@ -1,0 +1,120 @@
+import ClusterTestKit
+import Testing
+import VirtualCluster
+
+/// No file leads a flag past an ID that a person has put in a segment to keep it off.
+struct BypassedStopsTests {
+    private let admin: User
+
+    init() throws { self.admin = try Acme.start() }
+
+    /// Sends segments, and a flag that is on for everybody unless its `fields` say otherwise.
+    @discardableResult
+    private func send(
+        _ command: String,
+        _ segments: [String: [String]],
+        _ fields: String?
+    ) throws -> User.Outcome {
+        let lists = segments.map { "{key: \($0), included: [\($1.joined(separator: ", "))]}" }
+        let flag = fields.map { "{key: pay, enabled: true, status: active, \($0)}" }
+        return try self.admin.outcome(
+            "\(command) -f -",
+            input: "segments: [\(lists.joined(separator: ", "))]\nflags: [\(flag ?? "")]"
+        )
+    }
+
+    private static func off(for segment: String) -> String {
+        "rollout_percentage: 100, rules: ['segment \(segment) -> off']"
+    }
+
+    private func served(_ users: String...) throws -> [Bool] {
+        try users.map { try self.admin.run("evaluate pay --user \($0)")["value"] == true }
+    }
+
+    private func block(_ options: String, ids: [String] = ["bob"]) throws {
+        try self.send("apply \(options)", ["blocked": ids], Self.off(for: "blocked"))
+        try self.admin.run("segment add blocked ana")
+    }
+
+    @Test(arguments: ["", "--source git"], [1, 17_000])
+    func aRenamedBlocklistNeedsTheIDsOfPeople(options: String, size: Int) throws {
+        let ids = (0..<size).map { "u\($0)" }
+        try self.block(options, ids: ids)
+        let rename = { (command: String, ids: [String]) in
+            try self.send("\(command) --prune \(options)", ["fraud": ids], Self.off(for: "fraud"))
+        }
+        for command in ["diff", "apply"] {
+            #expect(try rename(command, ids).error.contains(#"no longer be off for "ana""#))
+        }
+        #expect(try self.served("ana") == [false])
+        _ = try rename("apply", ids + ["ana"])
+        #expect(try self.admin.run("segment list")["segments"].each("key") == ["fraud"])
+        #expect(try self.served("ana", "eva") == [false, true])
+    }
+
+    @Test(
+        arguments: [
+            Self.off(for: "fraud"), "rollout_percentage: 100",
+            Self.off(for: "blocked") + ", targets: [{variation: 'on', values: [ana]}]",
+            Self.off(for: "blocked")
+                + ", overrides: [{level: user, subject: ana, variation: 'on'}]",
+        ],
+        ["", "--source git"]
+    )
+    func theFlagPassesNoIDOfAPerson(fields: String, options: String) throws {
+        try self.block(options)
+        let commit = {
+            try self.send("apply \(options)", ["blocked": ["bob"], "fraud": ["bob"]], fields)
+        }
+        #expect(try commit().status != 0 && self.served("ana") == [false])
+        try self.admin.run("segment remove blocked ana")
+        #expect(try commit().status == 0 && self.served("ana") == [true])
+    }
+
+    @Test(arguments: ["", "--source git"]) func otherTestersAreWritten(options: String) throws {
+        try self.block(options)
+        let fields = Self.off(for: "blocked") + ", targets: [{variation: 'on', values: [bob]}]"
+        try self.send("apply \(options)", ["blocked": ["bob"]], fields)
+        #expect(try self.served("ana", "bob") == [false, true])
+    }
+
+    @Test(arguments: ["", "--source git"])
+    func anExclusionEndsWithItsGroupButNotWithItsName(options: String) throws {
+        let apply = "apply --prune \(options)"
+        try self.send(apply, ["beta": ["ana", "bob"]], "rules: [segment beta]")
+        try self.admin.run("segment put beta --include ana,bob --exclude ana")
+        try self.send(apply, ["pilot": ["ana", "bob"]], "rules: [segment pilot]")
+        #expect(try self.served("ana", "bob") == [false, true])
+        try self.send(apply, [:], "rollout_percentage: 100")
+        #expect(try self.served("ana", "bob") == [true, true])
+    }
+
+    @Test(arguments: [true, false]) func aBlocklistEndsKnowingly(isTakenOver: Bool) throws {
+        try self.block("--source git")
+        if isTakenOver {
+            try self.send(
+                "apply --source git",
+                ["blocked": ["bob", "ana"]],
+                Self.off(for: "blocked")
+            )
+        }
+        let options = "--source git --prune \(isTakenOver ? "" : "--overwrite")"
+        try self.send("apply \(options)", [:], "rollout_percentage: 100")
+        #expect(try self.admin.run("segment list")["segments"].array.isEmpty)
+    }
+
+    @Test func aSourceEndsItsRuleForABlocklistOfOthers() throws {
+        for id in ["bob", "ana"] { try self.admin.run("segment add blocked \(id)") }
+        try self.send("apply --source git --prune", [:], Self.off(for: "blocked"))
+        try self.send("apply --source git --prune", [:], "rollout_percentage: 100")
+        #expect(try self.served("ana") == [true])
+    }
+
+    @Test(arguments: ["", "--source git"])
+    func aPrunedFlagReturnsWithItsBlocklist(options: String) throws {
+        try self.block(options)
+        for _ in 1...2 { #expect(try self.send("apply --prune \(options)", [:], nil).status == 0) }
+        try self.send("apply --prune \(options)", ["blocked": ["bob"]], Self.off(for: "blocked"))
+        #expect(try self.served("ana", "eva") == [false, true])
+    }
+}
