@@ -18,6 +18,13 @@ extension LaunchTests {
         #expect(try self.served("--plan B") == [false])
     }
 
+    @Test func aReleaseNamesTheProposalThatItsSecondStepStops() throws {
+        try self.run("flag on pay", "flag on pay --plan A")
+        let id = try self.admin.run("\(Self.promote) --propose")["id"]
+        let answer = try self.admin.command("release start pay --steps 5%,50%:manual,100%")
+        #expect(answer.error.contains("this stops proposal \(id)"))
+    }
+
     @Test func aScheduleThatFailsInTurnIsNotSaidToRun() throws {
         try self.run("flag on pay 10% --plan A --at 1h")
         let later = try self.admin.run("flag on pay --user ana --at 2h")["id"]

@@ -6,8 +6,8 @@ package struct IntendedChange: Sendable {
     /// All its commands, also those that change nothing today.
     let parts: [ChangePart]
     let effects: [Effect]
-    /// Those of the steps of releases that follow at once.
-    package var dueSteps: [Effect] = []
+    /// The conflicts of waiting sets after the steps of releases that follow at once, by their IDs.
+    package var conflictsAfterSteps: [Revision: ChangeConflict] = [:]
     /// The time for which it is scheduled.
     package var at: Timestamp?
     /// The state that it starts from, if earlier schedules prepare that.
@@ -65,13 +65,9 @@ extension FlagStore {
     ) -> [Phrase] {
         guard let waiting = self.claims(of: organization) else { return [] }
         let own = Claims(of: change.parts.lazy.filter(\.isAllowed)).joined
-        // A step can take back what has stopped a set already.
-        let later =
-            change.dueSteps.isEmpty
-            ? [] : self.conflicts(in: organization, with: change.effects + change.dueSteps)
-        let conflicts = Dictionary(self.conflicts(in: organization, with: change.effects) + later) {
-            first,
-            _ in first
+        var conflicts = change.conflictsAfterSteps
+        for (id, conflict) in self.conflicts(in: organization, with: change.effects) {
+            conflicts[id] = conflict
         }
         let unmerged =
             change.outlook?.conflicts(in: organization, with: change.effects) ?? Set(conflicts.keys)

@@ -242,8 +242,15 @@ extension ChangePlan {
         // The dry run of a single write has done this.
         if self.isAtomic { next.follow(self.effects, of: organization) }
         var intended = IntendedChange(asked, effects: self.effects)
-        intended.dueSteps = next.takeDueSteps(after: self.effects, since: self.before)
-        let effects = self.effects + intended.dueSteps
+        let dueSteps = next.takeDueSteps(after: self.effects, since: self.before)
+        // A set is merged with each step in turn, which can fail where one merge with all would not.
+        for set in dueSteps.isEmpty ? [] : next.changeSets(of: organization)
+        where set.isWaiting && set.conflict?.kind != ChangeSet.kind
+            && others.changeSet(set.id, of: organization)?.set.conflict == nil
+        {
+            intended.conflictsAfterSteps[set.id] = set.conflict
+        }
+        let effects = self.effects + dueSteps
         intended.at = self.at
         if !self.outlook.sets.isEmpty { intended.outlook = self.outlook }
         intended.source = self.source
