@@ -22,7 +22,7 @@ extension LaunchTests {
         try self.run("flag on pay", "flag on pay --plan A")
         let id = try self.admin.run("\(Self.promote) --propose")["id"]
         let answer = try self.admin.command("release start pay --steps 5%,50%:manual,100%")
-        #expect(answer.error.contains("this stops proposal \(id)"))
+        #expect(answer.error.contains("this outdates proposal \(id)"))
     }
 
     @Test func aScheduleThatFailsInTurnIsNotSaidToRun() throws {
