@@ -88,7 +88,7 @@ package enum MutantTable {
 enum MutantLimits {
     /// Names the mutant to a child process.
     static let variable = "BANDERA_MUTANT"
-    /// A seed that does not end by then never will.
+    /// A cluster's seed that does not end by then never will.
     static let secondsPerSeed: UInt32 = 60
     /// Where children are looked after, in microseconds.
     static let pollMicroseconds: UInt32 = 5_000

@@ -25,7 +25,8 @@ extension BanderaSim {
             for offset in 0..<self.seeds {
                 let seed = self.firstSeed &+ offset
                 say("seed \(seed)")
-                alarm(MutantLimits.secondsPerSeed)
+                // Only its own check finds a team's mutant: a team with long lists can be slow.
+                if self.check.isEmpty { alarm(MutantLimits.secondsPerSeed) }
                 guard let violation = try self.violation(in: seed) else { continue }
                 say("violation \(violation)")
                 throw ExitCode.failure
