@@ -47,8 +47,14 @@ extension Turn {
                 "users gained \(id) by step \(ran[0].request.step), and no answer said so"
             )
             guard ran[0].request.call.isProposal, let flag = self.after.flag(id) else { continue }
+            // The end of an exception gives its users the share that all others had.
+            let hadShare = self.before.flag(id).map {
+                $0.isServing && $0.audience.isEverybody && $0.targeting.rules.isEmpty
+                    && $0.rollout >= flag.rollout
+            }
             self.expect(
-                hasShare != false || !flag.audience.isEverybody || !flag.targeting.isEmpty,
+                hasShare != false || hadShare == true || !flag.audience.isEverybody
+                    || !flag.targeting.isEmpty,
                 .laterGains,
                 "step \(ran[0].request.step) was reviewed for some users, and gave \(id) to a share of all"
             )
