@@ -13,7 +13,7 @@ struct ProtectedChanges: Sendable {
     private let owner: String
     private let source: String
     private let context: PlanningContext
-    private var searches: [ChangedObject: Search] = [:]
+    private var searches: [ChangedObject: FieldSearch] = [:]
     /// By the segment that is stored.
     private var segments: [ChangedObject: SegmentStopSearch] = [:]
 
@@ -47,7 +47,7 @@ struct ProtectedChanges: Sendable {
             let wanted = ObjectFields(change.after)
             let place = EnvironmentID(organization: owner, environment: object.environment)
             let mustStay = change.keepsStops(for: request, by: context.caller)
-            var search = Search(
+            var search = FieldSearch(
                 wanted: wanted,
                 exported: change.revision,
                 isArchived: change.before[Flag.Field.archived.rawValue] == true,
@@ -55,7 +55,7 @@ struct ProtectedChanges: Sendable {
             )
             if object.kind == .flag, let flag = context.store.flag(place, FlagKey(object.subject)) {
                 search.replacesGroups =
-                    flag.flag.hasGroupRules && search.open.contains(Search.rules)
+                    flag.flag.hasGroupRules && search.open.contains(FieldSearch.rules)
                 search.stops = StopSearch(
                     from: flag.flag,
                     to: try? FlagDefinition(document: change.after),
@@ -141,8 +141,9 @@ struct ProtectedChanges: Sendable {
             if let cause = search.causes[whole] { return [whole: cause] }
             var causes = search.causes
             // Without both its audience and its groups, a flag would be for everybody.
-            if search.replacesGroups, causes[Search.rules] == nil {
-                causes[Search.rules] = ObjectFields.audienceNames.compactMap { causes[$0] }.first
+            if search.replacesGroups, causes[FieldSearch.rules] == nil {
+                causes[FieldSearch.rules] =
+                    ObjectFields.audienceNames.compactMap { causes[$0] }.first
             }
             return causes.isEmpty ? nil : causes
         }
@@ -196,156 +197,6 @@ struct ProtectedChanges: Sendable {
         return try await service.records(of: self.owner) { ledger throws(Status) in
             try self.result(reading: ledger)
         }
-    }
-}
-
-/// The search for one object.
-private struct Search {
-    static let rules = Flag.Field.rules.rawValue
-
-    let wanted: ObjectFields
-    let exported: Revision
-    let isArchived: Bool
-    /// The fields that differ, and that are not decided yet.
-    var open: Set<String>
-    /// Whether the file changes rules that store groups.
-    var replacesGroups = false
-    var stops: StopSearch?
-    /// The members of a flag before the rows so far, and the form in which they are compared.
-    var history: (members: [String: Value], form: FileForm)?
-    /// The schedules of other lists than the file's, by the name and the JSON of each.
-    var scheduled: [[String]: Revision] = [:]
-    /// The fields whose last change was a rollback or an undo, with its revision.
-    var takenBack: [String: Revision] = [:]
-    /// The rollout that the file would give to more users, although it does not state it.
-    var widenedShare: RolloutPercentage?
-    /// The lists of that rollout's audience that a person has changed last, with the revision.
-    var limited: [String: Revision] = [:]
-    var causes: [String: DriftCause] = [:]
-    /// The rows of an undo so far, as one: each alone can only move a list to another field.
-    var undo: ObjectRow?
-
-    var isOpen: Bool {
-        !self.open.isEmpty || self.stops?.isOpen == true
-    }
-
-    /// Compares a flag and its history in the form of a file.
-    mutating func begin(at flag: Flag) {
-        let form = FileForm(of: self.wanted)
-        self.history = (flag.document.fields, form)
-        guard self.replacesGroups else { return }
-        let differing = ObjectFields(form.arranging(flag).definition.document).differing(
-            from: self.wanted
-        )
-        self.open.formUnion(differing.intersection(ObjectFields.audienceNames))
-    }
-
-    /// Protects the fields that a scheduled command gives the file's value.
-    mutating func take(_ command: Command, of set: Revision) {
-        guard let (names, document) = command.statedFields else { return }
-        let later = ObjectFields(document)
-        // A removal says nothing about fields.
-        let stated = document == .null ? [ObjectFields.existence] : names ?? Array(self.open)
-        for name in stated where self.open.contains(name) {
-            if later[name] == self.wanted[name] {
-                self.decide(name, .scheduled(set))
-            } else if self.stops != nil, let value = later[name], ObjectFields.isList(name) {
-                self.scheduled[[name, value]] = set
-            }
-        }
-    }
-
-    /// Takes the next older change of the object.
-    mutating func take(_ row: ObjectRow) {
-        self.stops?.take(row)
-        if self.history != nil, let whole = self.undo?.joined(with: row) {
-            self.undo = whole
-            return
-        }
-        self.finishUndo()
-        if row.source == UndoRequest.source { self.undo = row } else { self.compare(row) }
-    }
-
-    mutating func finishUndo() {
-        if let row = self.undo.take() { self.compare(row) }
-    }
-
-    /// Protects the fields that were taken back last, if the file has one of their earlier values.
-    ///
-    /// Any earlier value counts, because people often try a fix before they roll back.
-    private mutating func compare(_ row: ObjectRow) {
-        guard !self.open.isEmpty else { return }
-        let (before, after) = self.versions(in: row)
-        for name in before.differing(from: after).intersection(self.open) {
-            // Leaving the archive is recorded as a rollback too.
-            let takesBack =
-                row.source == UndoRequest.source
-                || row.action == .rollback && name != ObjectFields.existence
-            let isNew = row.revision > self.exported
-            if self.takenBack[name] == nil, self.limited[name] == nil, takesBack, isNew {
-                self.takenBack[name] = row.revision
-            }
-            if let revision = self.takenBack[name] {
-                if self.hadWanted(name, in: before) { self.decide(name, .rollback(revision)) }
-            } else if self.widenedShare != nil, ObjectFields.audienceNames.contains(name), isNew,
-                row.source != FilePlan.source
-            {
-                self.takeAudience(name, changedAt: row.revision, from: before)
-            } else {
-                let isByHand = name == ObjectFields.existence && row.source != FilePlan.source
-                self.decide(name, self.isArchived && isByHand ? .archived : nil)
-            }
-        }
-    }
-
-    /// Whether a field had the file's value before the last row, apart from the stops that the file lacks.
-    private func hadWanted(_ name: String, in before: ObjectFields) -> Bool {
-        guard before[name] != self.wanted[name] else { return true }
-        guard ObjectFields.isList(name), let file = self.stops?.other,
-            let (members, form) = self.history, let earlier = try? Flag(members: members)
-        else { return false }
-        let rest = earlier.without(Set(earlier.stops.keys).subtracting(file.stops.keys))
-        return ObjectFields(form.arranging(rest).definition.document)[name] == self.wanted[name]
-    }
-
-    /// Protects a list that people have replaced, if the users of the file's list had a smaller share then.
-    private mutating func takeAudience(
-        _ name: String,
-        changedAt revision: Revision,
-        from before: ObjectFields
-    ) {
-        let last = self.limited[name] ?? revision
-        self.limited[name] = last
-        guard before[name] == self.wanted[name], let share = self.widenedShare else { return }
-        let earlier = try? Flag(members: self.history?.members ?? [:])
-        self.decide(name, earlier?.rollout ?? .none < share ? .turnedOff(last) : nil)
-    }
-
-    /// The fields that a row changes, in the form of the file.
-    private mutating func versions(in row: ObjectRow) -> (ObjectFields, ObjectFields) {
-        guard let (later, form) = self.history else {
-            return (ObjectFields(row.before), ObjectFields(row.after))
-        }
-        let earlier = later.merging(row.before.fields) { $1 }
-        self.history?.members = earlier
-        let hasRules = [earlier, later].contains { $0[Self.rules]?.arrayItems?.isEmpty == false }
-        let documents = zip([row.before, row.after], [earlier, later]).map { document, members in
-            guard hasRules, document != .null, let flag = try? Flag(members: members) else {
-                return document
-            }
-            let arranged = form.arranging(flag).document
-            var fields = document.fields
-            for field in FlagMerge.recipientFields.inOrder {
-                fields[field.rawValue] = arranged[field.rawValue]
-            }
-            return .object(of: fields)
-        }
-        return (ObjectFields(documents[0]), ObjectFields(documents[1]))
-    }
-
-    private mutating func decide(_ name: String, _ cause: DriftCause?) {
-        self.open.remove(name)
-        self.causes[name] = cause
     }
 }
 
