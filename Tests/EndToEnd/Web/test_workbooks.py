@@ -130,7 +130,8 @@ def test_a_merged_cell_counts_for_each_of_its_rows(organization, tmp_path):
     book.save(tmp_path / "companies.xlsx")
     bandera("company", "import", tmp_path / "companies.xlsx", "--organization", organization.name)
     companies = bandera("company", "list", "--organization", organization.name)["companies"]
-    assert [company.get("region") for company in companies] == ["MX", "MX", None]
+    regions = {company["id"]: company.get("region") for company in companies}
+    assert [regions[key] for key in "abc"] == ["MX", "MX", None]
 
 
 def replacing(name, *pieces):
