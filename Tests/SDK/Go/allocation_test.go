@@ -12,6 +12,10 @@ import (
 
 const digitProgram = `{"classes": [[48, 57]], "code": [["class", 0], ["split", 0, 2], ["assert", "word_boundary"], ["match"]]}`
 
+// AllocsPerRun counts the whole process, and rounds its average down. The client's acknowledgement and
+// the node's answer allocate about 650 times at any moment, so the runs must be many more than that.
+const allocationRuns = 10_000
+
 func TestEvaluationsDoNotAllocate(t *testing.T) {
 	cases := map[string][]any{
 		is("x", "cidr", `"10.0.0.0/8", "2001:db8::/32"`):                                      {"10.1.2.3", "2001:db8::1", "nonsense"},
@@ -39,7 +43,7 @@ func TestEvaluationsDoNotAllocate(t *testing.T) {
 	for i, clause := range clauses {
 		for _, x := range cases[clause] {
 			key, u := fmt.Sprint(i), user{TargetingKey: "ana", Plan: "PREMIUM", Attributes: object{"x": x}}
-			if count := testing.AllocsPerRun(200, func() { client.BoolDetails(key, u, false) }); count != 0 {
+			if count := testing.AllocsPerRun(allocationRuns, func() { client.BoolDetails(key, u, false) }); count != 0 {
 				t.Errorf("%s allocates %v times for %#v", clause, count, x)
 			}
 		}
