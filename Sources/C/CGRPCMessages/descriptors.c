@@ -8778,7 +8778,7 @@ static const cgrpc_file files[] = {
         "\006action\030\001 \001(\011R\006action\022\022\012"
         "\004kind\030\002 \001(\011R\004kind\022\024\012"
         "\005count\030\003 \001(\015"
-        "R\005count:\000\042\320\001\012"
+        "R\005count:\000\042\363\001\012"
         "\016ChangeConflict\022\022\012"
         "\004kind\030\001 \001(\011R\004kind\022\042\012"
         "\013environment\030\002 \001(\011B\000R\013environment\022\030\012"
@@ -8786,7 +8786,9 @@ static const cgrpc_file files[] = {
         "\006fields\030\004 \003(\011B\000R\006fields\022\034\012"
         "\010rollback\030\005 \001(\010B\000R\010rollback\022\024\012"
         "\005actor\030\006 \001(\011R\005actor\022\034\012"
-        "\010revision\030\007 \001(\004B\000R\010revision:\000*\354\001\012"
+        "\010revision\030\007 \001(\004B\000R\010revision\022!\012"
+        "\013merge_limit\030\010 \001(\010B\000R\012"
+        "mergeLimit:\000*\354\001\012"
         "\016ChangeSetState\022 \012"
         "\034CHANGE_SET_STATE_UNSPECIFIED\020\000\022\034\012"
         "\030CHANGE_SET_STATE_STAGING\020\001\022\035\012"
@@ -8795,7 +8797,7 @@ static const cgrpc_file files[] = {
         "\030CHANGE_SET_STATE_APPLIED\020\004\022\036\012"
         "\032CHANGE_SET_STATE_CANCELLED\020\005\022\033\012"
         "\027CHANGE_SET_STATE_FAILED\020\006\032\000Bh\012"
-        "\020bandera.flags.v1B\017ChangeSetsProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\202\035\012"
+        "\020bandera.flags.v1B\017ChangeSetsProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\351\035\012"
         "a\012"
         "\001\014\022\003\000\000\000\032W Change sets: changes of one organization that take effect together, at once or later.\012"
         "\012"
@@ -8956,8 +8958,11 @@ static const cgrpc_file files[] = {
         "\012"
         "*\012"
         "\004\004\003\002\006\022\003\000\000\000\032\035 The revision of the change.\012"
+        "\012"
+        "e\012"
+        "\004\004\003\002\007\022\003\000\000\000\032X Whether the two were not compared, because the change had reached its limit of merges.\012"
         "b\006proto3",
-        5538,
+        5676,
     },
     {
         "bandera/client/v1/changes.proto",

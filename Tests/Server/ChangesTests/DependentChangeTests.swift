@@ -80,6 +80,18 @@ struct DependentChangeTests {
         )
     }
 
+    @Test func anEmergencyNamesTheScheduleThatWasPlannedOnOneThatItStops() throws {
+        try self.team.admin.createFlag("cart")
+        let file = "flags: [{key: pay}, {key: cart}]"
+        try self.team.ana.command(
+            "apply -f - --at 1h",
+            input: file.replacing("}", with: ", status: paused}")
+        )
+        let id = try self.team.ana.run("flag update cart --description later --at 2h")["id"]
+        let warnings = try self.team.warnings("flag emergency-rollback pay --reason x")
+        #expect(warnings.contains("change set \(id)") && warnings.contains("still runs"))
+    }
+
     @Test func aRestoredRoleNamesTheScheduleThatItUnblocks() throws {
         let id = try self.team.approvedSchedule()
         try self.team.admin.run("member put ana --role viewer")

@@ -133,6 +133,22 @@ struct EditSegmentTests {
         #expect(try self.included().count == 100_000)
     }
 
+    @Test func aRemovalFallsWithTheMovedScheduleThatMakesItsList() throws {
+        let first = try self.admin.run("segment add beta u1 u2 --at 48h")["id"]
+        try self.admin.run("segment remove beta u1 --at 48h")
+        let moved = try self.admin.run("schedule move \(first) --at 1h")["id"]
+        try self.admin.run("schedule cancel \(moved)")
+        self.admin.cluster.skip(.seconds(49 * 3_600))
+        #expect(try self.admin.run("segment list")["segments"].array.isEmpty)
+    }
+
+    @Test func aProposalBeyondTheLimitOfMergesIsToldSo() throws {
+        try self.add(12_000)
+        for id in 1...6 { try self.admin.run("segment add beta new\(id) --propose") }
+        let warnings = try self.admin.command("segment add beta ana").error
+        #expect(warnings.contains("so many waiting ones"), "\(warnings)")
+    }
+
     @Test func aListThatAServingFlagUsesNeedsTheApproval() throws {
         try self.add(3)
         try self.useInFlag()

@@ -121,7 +121,7 @@ extension FlagStore {
             }
             guard change.at != nil || change.proposer != nil else {
                 let message: Phrase = set.at == nil ? .outdatesProposal : .stopsSchedule
-                return message(name, conflict.object)
+                return conflict.namingLimit(in: message(name, conflict.object))
             }
             // A repeated proposal is the same one.
             let isRepeated =
@@ -165,6 +165,20 @@ extension FlagStore {
         }
     }
 
+    /// Warnings about the schedules that were planned on some stopped ones, and run without them.
+    package func plannedOnWarnings(
+        about stopped: [StoredChangeSet],
+        to reader: Authority,
+        show: (Timestamp) -> Phrase
+    ) -> [Phrase] {
+        let ids = Set(stopped.map(\.set.id))
+        return stopped.prefix(Self.followedSetsMax).filter(reader.mayRead).flatMap { earlier in
+            self.dependents(of: earlier).filter { !$0.mustStop && !ids.contains($0.set.id) }.map {
+                .plannedOnStopped($0.set.name(show: show), earlier.set.id, $0.object.phrase)
+            }
+        }
+    }
+
     /// The waiting set that a command cancels or rejects.
     package func changeSet(endedBy command: Command) -> StoredChangeSet? {
         guard case .tenancy(let tenancy) = command else { return nil }
@@ -190,6 +204,11 @@ extension Phrase {
     fileprivate static let exceptionHolds = Phrase(
         en: "this exception also holds against {0}, which will turn the flag on for more users",
         es: "esta excepción también vale frente a {0}, que encenderá el flag para más usuarios"
+    )
+    fileprivate static let plannedOnStopped = Phrase(
+        en: "{0} still runs, and was planned with the change of {2} in change set {1}: check it",
+        es:
+            "{0} aún se ejecuta, y se planeó con el cambio de {2} en el conjunto de cambios {1}: revísalo"
     )
     fileprivate static let unblocks = Phrase(en: "this unblocks {0}", es: "esto desbloquea {0}")
     fileprivate static let nextStepOf = Phrase(

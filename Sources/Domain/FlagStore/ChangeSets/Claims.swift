@@ -205,7 +205,14 @@ extension ChangeConflict {
     }
 
     /// The change in words, such as `ana changed rollout_percentage of flag x at revision 12`.
-    package var phrase: Phrase {
+    package var phrase: Phrase { self.namingLimit(in: self.change) }
+
+    /// A sentence about it, with the limit of merges if that is its cause.
+    package func namingLimit(in sentence: Phrase) -> Phrase {
+        self.isBeyondMergeLimit ? .beyondMergeLimit(sentence) : sentence
+    }
+
+    private var change: Phrase {
         guard self.kind != Self.recovery else { return .missedBeforeRecovery }
         guard self.kind != ChangeSet.kind else { return .earlierSetEnded(self.subject) }
         let object = self.object

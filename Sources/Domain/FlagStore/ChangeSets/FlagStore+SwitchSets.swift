@@ -84,9 +84,7 @@ extension FlagStore {
     /// Whether a set would make changes of an earlier one, or give a share to other groups without it.
     func repeats(_ earlier: StoredChangeSet, with claims: Claims, in later: StoredChangeSet) -> Bool
     {
-        guard self.movesGroups,
-            (earlier.set.plannedAt, earlier.set.id) < (later.set.createdAt, later.set.id)
-        else { return false }
+        guard self.movesGroups, earlier.set.wasSubmitted(before: later.set) else { return false }
         if self.shapesShare(earlier, in: later) { return true }
         guard later.set.source != ChangeSet.listSource else {
             return Claims(of: later.parts).joined.sharedObject(with: claims.joined) != nil
@@ -149,6 +147,12 @@ extension ChangeSet {
     /// Whether it was planned on earlier schedules, before this one was added.
     func lacksResults(of earlier: ChangeSet) -> Bool {
         !self.source.isEmpty && (earlier.createdAt, earlier.id) > (self.plannedAt, self.id)
+    }
+
+    /// Whether a plan of another set can have had its changes.
+    func wasSubmitted(before other: ChangeSet) -> Bool {
+        // The ID of a moved set does not tell the order within one millisecond.
+        (self.plannedAt, self.firstCreatedAt == nil ? self.id : .zero) < (other.createdAt, other.id)
     }
 
     /// The time of its first submission, before anybody moved it or took it over.

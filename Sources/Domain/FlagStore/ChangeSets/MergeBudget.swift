@@ -7,6 +7,8 @@ struct MergeBudget: Sendable {
     private static let fixedUnits = 100
 
     private var units = Self.unitsMax
+    /// The merges that it had no room for.
+    private(set) var refusals = 0
 
     var isSpent: Bool { self.units < Self.fixedUnits }
 
@@ -34,7 +36,10 @@ struct MergeBudget: Sendable {
     mutating func spend(on set: ChangeSet) -> Bool { self.spend(set.count + Int(set.bytes / 256)) }
 
     private mutating func spend(_ units: Int) -> Bool {
-        guard units + Self.fixedUnits <= self.units else { return false }
+        guard units + Self.fixedUnits <= self.units else {
+            self.refusals += 1
+            return false
+        }
         self.units -= units + Self.fixedUnits
         return true
     }

@@ -31,6 +31,19 @@ struct WaitingMerge: Sendable {
         into stored: inout StoredChangeSet,
         _ claims: Claims
     ) -> [ChangeConflict] {
+        let refusals = self.budget.refusals
+        var conflicts = self.merge(changes, into: &stored, claims)
+        for index in conflicts.indices where !conflicts[index].isRollback {
+            conflicts[index].isBeyondMergeLimit = self.budget.refusals > refusals
+        }
+        return conflicts
+    }
+
+    private mutating func merge(
+        _ changes: [Alteration],
+        into stored: inout StoredChangeSet,
+        _ claims: Claims
+    ) -> [ChangeConflict] {
         let changed = Dictionary(grouping: changes, by: \.object)
         guard !changed.isEmpty else { return [] }
         let own = Dictionary(
@@ -260,9 +273,7 @@ struct WaitingMerge: Sendable {
     /// The earlier schedules on whose results a set was planned; one without a source was written for the present.
     private func steps(before set: ChangeSet, of object: ChangedObject) -> [Step] {
         guard set.at != nil, !set.source.isEmpty else { return [] }
-        return (self.steps[object] ?? []).filter {
-            ($0.set.plannedAt, $0.set.id) < (set.createdAt, set.id)
-        }
+        return (self.steps[object] ?? []).filter { $0.set.wasSubmitted(before: set) }
     }
 
     /// Replaces the parts of some objects, unless the set would exceed a limit.

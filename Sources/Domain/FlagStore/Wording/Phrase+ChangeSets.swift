@@ -86,6 +86,10 @@ extension Phrase {
         en: "{0} changed {3} of {1} at revision {2}",
         es: "{0} cambió {1} ({3}) en la revisión {2}"
     )
+    static let beyondMergeLimit = Phrase(
+        en: "{0}, and one change cannot be merged into so many waiting ones of that size",
+        es: "{0}, y un cambio no se puede combinar con tantos cambios pendientes de ese tamaño"
+    )
     static let earlierSetEnded = Phrase(
         en: "it was reviewed with the results of change set {0}, which does not run",
         es: "se revisó con los resultados del conjunto de cambios {0}, que no se ejecuta"

@@ -2307,6 +2307,8 @@ package struct ChangeConflict: Hashable, Sendable {
     package var actor: String
     /// The revision of the change.
     package var revision: Revision
+    /// Whether the two were not compared, because the change had reached its limit of merges.
+    package var isBeyondMergeLimit: Bool
 
     package init(
         kind: String,
@@ -2315,7 +2317,8 @@ package struct ChangeConflict: Hashable, Sendable {
         fields: [String] = [],
         isRollback: Bool = false,
         actor: String,
-        revision: Revision
+        revision: Revision,
+        isBeyondMergeLimit: Bool = false
     ) {
         self.kind = kind
         self.environment = environment
@@ -2324,6 +2327,7 @@ package struct ChangeConflict: Hashable, Sendable {
         self.isRollback = isRollback
         self.actor = actor
         self.revision = revision
+        self.isBeyondMergeLimit = isBeyondMergeLimit
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -2331,31 +2335,32 @@ package struct ChangeConflict: Hashable, Sendable {
         lhs.kind.isSame(as: rhs.kind) && lhs.environment.isSame(as: rhs.environment)
             && lhs.subject.isSame(as: rhs.subject) && lhs.fields.isSame(as: rhs.fields)
             && lhs.isRollback == rhs.isRollback && lhs.actor.isSame(as: rhs.actor)
-            && lhs.revision == rhs.revision
+            && lhs.revision == rhs.revision && lhs.isBeyondMergeLimit == rhs.isBeyondMergeLimit
     }
 }
 
 extension ChangeConflict: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 7 + self.kind.packedBytesMax + self.environment.packedBytesMax
+        fieldBytesMax * 8 + self.kind.packedBytesMax + self.environment.packedBytesMax
             + self.subject.packedBytesMax + self.fields.packedBytesMax + self.actor.packedBytesMax
     }
 }
 
 extension ChangeConflict: Documented {
     private static let names = [
-        "kind", "environment", "subject", "fields", "rollback", "actor", "revision",
+        "kind", "environment", "subject", "fields", "rollback", "actor", "revision", "merge_limit",
     ]
 
     /// An object of `kind`, `environment`, `subject`, `fields`, `rollback`, `actor`,
-    /// `revision`.
+    /// `revision`, `merge_limit`.
     package var document: Value {
         .document([
             "kind": .string(self.kind), "environment": .text(self.environment),
             "subject": .string(self.subject), "fields": .texts(self.fields),
             "rollback": .ifTrue(self.isRollback), "actor": .string(self.actor),
             "revision": .whole(self.revision.rawValue),
+            "merge_limit": .ifTrue(self.isBeyondMergeLimit),
         ])
     }
 
@@ -2373,7 +2378,8 @@ extension ChangeConflict: Documented {
             fields: try reader.texts("fields"),
             isRollback: try reader.bool("rollback", default: false),
             actor: try reader.text("actor"),
-            revision: try Revision(reader.whole("revision"))
+            revision: try Revision(reader.whole("revision")),
+            isBeyondMergeLimit: try reader.bool("merge_limit", default: false)
         )
     }
 }

@@ -165,6 +165,7 @@ extension ChangeConflict: WireStruct {
         message.rollback = self.isRollback ? 1 : 0
         message.actor = arena.bytes(self.actor)
         message.revision = self.revision.rawValue
+        message.merge_limit = self.isBeyondMergeLimit ? 1 : 0
     }
 
     package init(_ message: UnsafePointer<Bandera__Flags__V1__ChangeConflict>) throws(WireError) {
@@ -176,7 +177,8 @@ extension ChangeConflict: WireStruct {
             fields: try readIdentifiers(raw.n_fields, raw.fields, max: 64, "fields"),
             isRollback: raw.rollback != 0,
             actor: try raw.actor.identifier("actor"),
-            revision: Revision(raw.revision)
+            revision: Revision(raw.revision),
+            isBeyondMergeLimit: raw.merge_limit != 0
         )
     }
 }

@@ -285,10 +285,13 @@ extension ChangePlan {
         let reader = context.caller.authority
         let show = { context.scheduledTime($0, of: organization) }
         self.conflicts += others.warnings(about: intended, in: organization, to: reader, show: show)
-        guard !isUrgent else { return }
         // A schedule that no longer runs can have kept the users of a later one from a flag.
         let stopped = others.schedules(of: organization).filter {
             next.changeSet($0.set.id, of: organization)?.set.conflict != nil
+        }
+        guard !isUrgent else {
+            self.conflicts += others.plannedOnWarnings(about: stopped, to: reader, show: show)
+            return
         }
         let ended = (asked.compactMap { others.changeSet(endedBy: $0.command) } + stopped).flatMap {
             $0.parts.prefix(ChangeImpact.flagsMax)

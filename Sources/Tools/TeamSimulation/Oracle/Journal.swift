@@ -67,7 +67,9 @@ struct Journal {
             (answer.body["warnings"].items + answer.body["effects"].items.map { $0["message"] })
             .map(\.text)
         for key in FlagID.keys {
-            for text in texts where text.contains("get flag \(key)") {
+            // An emergency names such a schedule, and does not wait for its effects.
+            let signs = ["get flag \(key)", "was planned with the change of flag \(key) "]
+            for text in texts where signs.contains(where: text.contains) {
                 for id in self.waiting.keys where id == own || text.contains("set \(id),") {
                     let hadShare = self.announced[id]?[key] == true
                     self.announced[id, default: [:]][key] = hadShare || !text.contains("some users")

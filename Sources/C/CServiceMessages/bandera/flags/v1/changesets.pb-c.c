@@ -691,7 +691,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__change_tally__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__change_tally__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__change_conflict__field_descriptors[7] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__change_conflict__field_descriptors[8] =
 {
   {
     "kind",
@@ -777,12 +777,25 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__change_conflict__field
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "merge_limit",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ChangeConflict, merge_limit),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__change_conflict__field_indices_by_name[] = {
   5,   /* field[5] = actor */
   1,   /* field[1] = environment */
   3,   /* field[3] = fields */
   0,   /* field[0] = kind */
+  7,   /* field[7] = merge_limit */
   6,   /* field[6] = revision */
   4,   /* field[4] = rollback */
   2,   /* field[2] = subject */
@@ -790,7 +803,7 @@ static const unsigned bandera__flags__v1__change_conflict__field_indices_by_name
 static const ProtobufCIntRange bandera__flags__v1__change_conflict__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__change_conflict__descriptor =
 {
@@ -800,7 +813,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__change_conflict__descriptor
   "Bandera__Flags__V1__ChangeConflict",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__ChangeConflict),
-  7,
+  8,
   bandera__flags__v1__change_conflict__field_descriptors,
   bandera__flags__v1__change_conflict__field_indices_by_name,
   1,  bandera__flags__v1__change_conflict__number_ranges,

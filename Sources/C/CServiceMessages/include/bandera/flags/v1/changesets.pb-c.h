@@ -285,10 +285,14 @@ struct  Bandera__Flags__V1__ChangeConflict
    * The revision of the change.
    */
   uint64_t revision;
+  /*
+   * Whether the two were not compared, because the change had reached its limit of merges.
+   */
+  protobuf_c_boolean merge_limit;
 };
 #define BANDERA__FLAGS__V1__CHANGE_CONFLICT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__change_conflict__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, 0, {0,NULL}, 0 }
+    , {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, 0, {0,NULL}, 0, 0 }
 
 
 /* Bandera__Flags__V1__ChangeSet methods */
