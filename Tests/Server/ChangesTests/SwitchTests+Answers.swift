@@ -13,6 +13,19 @@ extension SwitchTests {
         #expect(summary.hasSuffix("(was: 20 % of users where plan in PREMIUM)"))
     }
 
+    @Test func noShareIsSuggestedWhileBothVariationsAreOne() throws {
+        try self.admin.command("flag update dark", ["--add-rule", "pilots: plan in A -> off"])
+        try self.run(
+            "on dark 50%",
+            "update dark --off-variation on",
+            "emergency-rollback dark --reason x"
+        )
+        try self.run("update dark --target-roles QA")
+        let on = "flag on dark --after-rollback"
+        #expect(try !self.admin.refusal("\(on) --user u").contains("100%"))
+        #expect(try self.admin.refusal("\(on) 100%").contains("are both 'on'"))
+    }
+
     @Test(arguments: ["off", "on"])
     func aNamedUserIsToldOfTheLockOfACompany(verb: String) throws {
         try self.run("on dark 50%")

@@ -289,14 +289,17 @@ extension SwitchFlagRequest: ChangeSetRequest {
         // The store refuses other users for a completed flag, and names the way out.
         guard groups[0] == groups[1] || flag.status == .completed else {
             let restored = try? self.start(from: flag, for: [], in: place, wording, context)
+            let command = (self.terms.at.isEmpty ? Phrase.runOnFirst : .scheduleOnFirst)(
+                self.arguments + (restored == nil ? " 100%" : ""),
+                place
+            )
+            let result =
+                restored ?? (try? FlagSwitch(rolloutOf: flag, to: .all).applied(to: flag))?.flag
             throw Self.refusal(
                 (self.terms.at.isEmpty ? Phrase.alsoForOthers : .alsoForOthersThen)(
                     self.key,
                     wording.recipients(whenOn: restored ?? flag),
-                    (self.terms.at.isEmpty ? Phrase.runOnFirst : .scheduleOnFirst)(
-                        self.arguments + (restored == nil ? " 100%" : ""),
-                        place
-                    ),
+                    result == nil ? Phrase.editFlagFirst : command,
                     Phrase.addOnly
                 )
             )

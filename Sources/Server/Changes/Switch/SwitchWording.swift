@@ -145,6 +145,9 @@ struct SwitchWording {
 
     /// The refusal that names an obstacle.
     func refusal(_ obstacle: FlagSwitch.Obstacle) -> Phrase {
+        guard self.flag.onVariation != self.flag.offVariation else {
+            return .onIsOff(self.flag.key, self.flag.onVariation)
+        }
         if case (.rollout, .opposing) = (obstacle.decider, obstacle.kind), self.flag.isDivided {
             let main = RecipientRow(FlagGroups(self.flag).groups[0], .rollout)
             guard !main.isException else { return .weightsNeedSegment(self.flag.key) }

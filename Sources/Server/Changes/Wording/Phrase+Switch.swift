@@ -109,6 +109,13 @@ extension Phrase {
         en: "flag {0} was not changed: {1} stands against it; change or remove that first",
         es: "el flag {0} no cambió: lo impide {1}; cambia o quita eso primero"
     )
+    static let onIsOff = Phrase(
+        en:
+            "flag {0} was not changed: its on and off variations are both '{1}'; change one of them first",
+        es:
+            "el flag {0} no cambió: sus variaciones de encendido y de apagado son ambas '{1}'; cambia antes una de ellas"
+    )
+    static let editFlagFirst = Phrase(en: "edit the flag first", es: "edita antes el flag")
     static let wouldMoveOthers = Phrase(
         en:
             "flag {0} was not changed: replacing {1} would affect other users; change or remove that first",
