@@ -15,6 +15,8 @@ package struct ObjectRow {
     package fileprivate(set) var after: Value
     /// The `source` of its change set; empty if it has none.
     package let source: String
+    /// The `sourceName` of that set.
+    package let sourceName: String
     /// The ID of its change set, or else its revision.
     fileprivate let change: Revision
 
@@ -27,6 +29,7 @@ package struct ObjectRow {
         self.before = Ledger.document(try row.oldValue)
         self.after = Ledger.document(try row.text("new_value"))
         (self.source, self.change) = (set?.source ?? "", set?.id ?? self.revision)
+        self.sourceName = set?.sourceName ?? ""
     }
 
     /// This edit and the one before it as one; `nil` unless one change set has made both.

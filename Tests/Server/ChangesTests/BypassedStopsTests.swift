@@ -83,7 +83,8 @@ struct BypassedStopsTests {
         let apply = "apply --prune \(options)"
         try self.send(apply, ["beta": ["ana", "bob"]], "rules: [segment beta]")
         try self.admin.run("segment put beta --include ana,bob --exclude ana")
-        try self.send(apply, ["pilot": ["ana", "bob"]], "rules: [segment pilot]")
+        let refusal = try self.send(apply, ["pilot": ["ana", "bob"]], "rules: [segment pilot]")
+        #expect(refusal.error.contains("has excluded from segment beta"))
         #expect(try self.served("ana", "bob") == [false, true])
         try self.send(apply, [:], "rollout_percentage: 100")
         #expect(try self.served("ana", "bob") == [true, true])

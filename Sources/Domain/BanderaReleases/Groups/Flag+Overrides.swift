@@ -52,6 +52,11 @@ extension Target {
     package var level: OverrideLevel? { OverrideLevel(naming: self.field) }
 }
 
+extension SegmentDefinition {
+    /// The field of a context that it lists.
+    package var field: String { self.attribute.isEmpty ? Flag.targetingKeyName : self.attribute }
+}
+
 extension OverrideLevel {
     /// The field of a context that its subjects are values of.
     package var attribute: String { self == .user ? Flag.targetingKeyName : self.rawValue }

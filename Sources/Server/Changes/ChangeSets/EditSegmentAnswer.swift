@@ -1,5 +1,6 @@
 internal import Advice
 package import BanderaClientProtocol
+internal import BanderaReleases
 package import BanderaWire
 internal import FlagStore
 internal import Flags
@@ -37,7 +38,7 @@ extension EditSegmentRequest: ChangeSetRequest {
                 key: self.key,
                 attribute: isOfCompanies ? "company" : self.attribute
             )
-        let attribute = segment.attribute.isEmpty ? Flag.targetingKeyName : segment.attribute
+        let attribute = segment.field
         guard ["", attribute].contains(self.attribute) else {
             throw .invalid(.segmentHasAttribute(self.key, attribute))
         }

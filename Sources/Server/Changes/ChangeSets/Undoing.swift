@@ -3,6 +3,7 @@ internal import BanderaChecksum
 internal import BanderaClientProtocol
 internal import BanderaReleases
 internal import BanderaWire
+internal import Declarative
 internal import FlagStore
 internal import Flags
 internal import Ledger
@@ -29,6 +30,8 @@ struct Undoing {
     var warnings: [Phrase] = []
     /// The last flag that gets earlier values, as it is and as it will be.
     var reverted: (place: EnvironmentID, flag: Flag, wanted: Flag)?
+    /// Those of the organization, once an object has needed them.
+    var records: SourceRecords?
 
     /// The writes in their order, with segments as they are stored.
     func writes() throws(Status) -> [WriteRequest] {
@@ -95,9 +98,10 @@ struct Undoing {
             base: later.definition
         )
         guard merge.overlap != .conflict else { return false }
-        guard merge.merged != present.definition else { return true }
+        let wanted = try self.followingSource(merge.merged, of: present.definition, change)
+        guard wanted != present.definition else { return true }
         self.stages[.restoreObjects, default: []].append(
-            WriteRequest(command: .putSegment(environment, merge.merged), basedOn: present.revision)
+            WriteRequest(command: .putSegment(environment, wanted), basedOn: present.revision)
         )
         return true
     }
@@ -179,6 +183,13 @@ struct Undoing {
         var since = LaterChanges(to: present, in: environment, after: change, ledger: ledger)
         var current = present.definition
         var wanted = try since.merge(undoing: earlier, later, in: self.context.store)
+        wanted = try self.followingSource(
+            present.with(wanted),
+            of: present,
+            change,
+            in: environment
+        )
+        .definition
         try since.checkStops(lackingIn: wanted)
         if present.isArchived {
             if !later.isArchived, wanted == current { return }

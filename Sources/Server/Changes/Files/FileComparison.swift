@@ -38,8 +38,9 @@ struct FileComparison: Sendable {
         let (causes, merged) = (source?.merge.causes ?? whole, source?.merge.merged ?? [:])
         let drift = FileDrift.list(causes, of: all.owner)
         let protected = source.map { found.leaving(to: $0.merge) } ?? found
+        let stops = source == nil ? [:] : found.wholeCauses
         let plan = try Status.declaring { () throws(FileFailure) in
-            try all.plan.keeping([all.owner: drift], merged: merged) { step, flag in
+            try all.plan.keeping([all.owner: drift], merged: merged, stops: stops) { step, flag in
                 let object = step.change.object
                 let left = (causes[object] ?? [:]).filter { $0.value != .merged }
                 let kept = FieldSet(left.keys.compactMap(ObjectFields.field))

@@ -55,7 +55,7 @@ struct NamedSource: Sendable {
         self.owner = owner
         var merge = SourceMerge(
             plan,
-            records: store.resources(Resource.sourceKind, of: owner),
+            records: SourceRecords(of: owner, in: store),
             protected: protected,
             anticipated: earlier
         ) { id, hasValue in

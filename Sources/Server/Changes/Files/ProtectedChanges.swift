@@ -127,13 +127,16 @@ struct ProtectedChanges: Sendable {
         }
         for object in searches.keys { searches[object]?.finishUndo() }
         var segments = try self.segmentStops(reading: ledger)
-        if !self.source.isEmpty,
-            !segments.isEmpty || searches.values.contains(where: { $0.stops != nil })
-        {
-            let records = self.context.store.resources(Resource.sourceKind, of: self.owner)
-            let sent = SentElements(by: self.source, records: records)
-            for object in searches.keys { searches[object]?.stops?.leave(sent, of: object) }
-            for object in segments.keys { segments[object]?.leave(sent) }
+        let stopped = searches.filter { $1.stops?.found.isEmpty == false }.keys
+        let lists = Dictionary(grouping: segments.filter { !$1.found.isEmpty }, by: \.value.whole)
+        if !self.source.isEmpty, !stopped.isEmpty || !lists.isEmpty {
+            let records = SourceRecords(of: self.owner, in: self.context.store)
+            for object in Array(stopped) + lists.keys {
+                guard let sent = records.elements(of: object), sent.source == self.source
+                else { continue }
+                searches[object]?.stops?.leave(sent)
+                for (part, _) in lists[object] ?? [] { segments[part]?.leave(sent) }
+            }
         }
         var causes: DriftCauses = searches.compactMapValues { search in
             let whole = ObjectFields.existence
@@ -147,16 +150,7 @@ struct ProtectedChanges: Sendable {
             }
             return causes.isEmpty ? nil : causes
         }
-        // A stop that stays needs its segments, and so does a flag that returns from the archive.
-        let named = searches.sorted { $0.key.subject < $1.key.subject }.flatMap { flag, search in
-            (search.stops?.segments ?? []).map {
-                (ChangedObject(.segment, $0.key, in: flag.environment), $0.revision)
-            }
-        }
-        let idle = segments.values.filter(\.isIdle).flatMap { search in
-            search.found.values.map { (search.whole, $0.revision) }
-        }
-        for (segment, revision) in idle.sorted(by: { $0.1 < $1.1 }) + named {
+        for (segment, revision) in Self.neededSegments(by: searches, segments) {
             guard let file = searches[segment]?.wanted, file[ObjectFields.existence] == nil
             else { continue }
             causes[segment] = [ObjectFields.existence: .turnedOff(revision)]
@@ -167,6 +161,22 @@ struct ProtectedChanges: Sendable {
             segments: segments,
             scheduled: searches.mapValues(\.scheduled)
         )
+    }
+
+    /// A stop that stays needs its segments, and so does a flag that returns from the archive.
+    private static func neededSegments(
+        by searches: [ChangedObject: FieldSearch],
+        _ segments: [ChangedObject: SegmentStopSearch]
+    ) -> [(ChangedObject, Revision)] {
+        let named = searches.sorted { $0.key.subject < $1.key.subject }.flatMap { flag, search in
+            (search.stops?.segments ?? []).map {
+                (ChangedObject(.segment, $0.key, in: flag.environment), $0.revision)
+            }
+        }
+        let idle = segments.values.filter(\.isIdle).flatMap { search in
+            search.found.values.map { (search.whole, $0.revision) }
+        }
+        return idle.sorted { $0.1 < $1.1 } + named
     }
 
     /// Searches the history of whole segments, in which no ID is new because it has moved to or from a part.

@@ -82,7 +82,9 @@ struct Protection: Sendable {
         ignored: FieldSet<Flag.Field>
     ) -> [String: DriftCause] {
         guard let search = self.stops[object] else { return [:] }
-        let given = Flag(unstored: flag).stops
+        let stated = Flag(unstored: flag)
+        let given = stated.stops
+        search.removeNewLocks(from: &flag)
         flag.keep(
             Set(search.found.keys),
             of: search.present,
@@ -100,7 +102,7 @@ struct Protection: Sendable {
             flag.take(field, from: search.present.definition)
             causes[name] = .scheduled(set)
         }
-        return causes
+        return causes.merging(search.causes(ofOverridesOf: stated, lackingIn: flag)) { $1 }
     }
 
     /// The same for a flag whose lists were merged, and can lack a stop only where both sides have changed one element.
@@ -110,9 +112,11 @@ struct Protection: Sendable {
         let merged = Flag(unstored: flag)
         let given = merged.stops
         let causes = search.causes { $0.isInList && given[$0] == nil }
-        guard !causes.isEmpty else { return [:] }
-        flag.keep(Set(search.found.keys), of: search.present, against: merged, kept: [])
-        return causes
+        search.removeNewLocks(from: &flag)
+        if !causes.isEmpty {
+            flag.keep(Set(search.found.keys), of: search.present, against: merged, kept: [])
+        }
+        return causes.merging(search.causes(ofOverridesOf: merged, lackingIn: flag)) { $1 }
     }
 
     private func adding(_ isCounted: (FlagStop) -> Bool) -> DriftCauses {
@@ -122,6 +126,31 @@ struct Protection: Sendable {
 }
 
 extension StopSearch {
+    /// No order puts a stop before a lock, so the place of a new one that would pass a stop stays as it is.
+    fileprivate func removeNewLocks(from flag: inout FlagDefinition) {
+        let (stated, known) = (Flag(unstored: flag), Set(self.present.targeting.overrides))
+        flag.targeting.overrides = flag.targeting.overrides.compactMap { lock in
+            guard lock.isLocked, stated.isOn(lock.variation), !known.contains(lock),
+                self.revision(against: lock) != nil
+            else { return lock }
+            return known.first { $0.level == lock.level && $0.subject == lock.subject }
+        }
+    }
+
+    /// The overrides that give a flag to somebody, and that the stops have kept out of the result.
+    fileprivate func causes(
+        ofOverridesOf stated: Flag,
+        lackingIn result: FlagDefinition
+    ) -> [String: DriftCause] {
+        let kept = Set(Flag(unstored: result).allOverrides)
+        var causes: [String: DriftCause] = [:]
+        for lost in stated.allOverrides where stated.isOn(lost.variation) && !kept.contains(lost) {
+            causes[ObjectFields.name(lost.level, lost.subject)] =
+                self.revision(against: lost).map(DriftCause.turnedOff)
+        }
+        return causes
+    }
+
     /// The places of some stops, each with the revision of its last.
     fileprivate func causes(of isCounted: (FlagStop) -> Bool) -> [String: DriftCause] {
         let origins = self.found.filter { isCounted($0.key) }.values

@@ -11,13 +11,21 @@ internal import Merging
 struct BypassedStops {
     private let store: FlagStore
     private let organization: String
-    /// The documents of the changed objects; null for a removed one.
-    private let written: [ChangedObject: Value]
+    /// The documents of the changed flags; null for a removed one.
+    private var flags: [ChangedObject: Value] = [:]
+    /// The changed segments that remain.
+    private var segments: [ChangedObject: SegmentDefinition] = [:]
 
     /// - Parameter changes: those of stored objects that the files make.
     init(by changes: [ObjectChange], of organization: String, in store: FlagStore) {
         (self.store, self.organization) = (store, organization)
-        self.written = Dictionary(changes.map { ($0.object, $0.after) }) { $1 }
+        for change in changes {
+            switch change.object.kind {
+            case .flag: self.flags[change.object] = change.after
+            case .segment: self.segments[change.object] = try? .init(document: change.after)
+            default: break
+            }
+        }
     }
 
     /// The refusal for the first flag that passes an entry; `nil` if none does.
@@ -26,37 +34,40 @@ struct BypassedStops {
             let (key, place) = (search.whole.subject, self.place(of: search.whole))
             for name in self.store.flags(reachedFrom: [.segment(key)], in: place) {
                 guard let flag = self.store.flag(place, name)?.flag,
-                    case let passed = self.entries(of: search, passedBy: flag),
+                    let (list, passed) = self.entries(of: search, passedBy: flag)
+                        .filter({ !$1.isEmpty }).min(by: { $0.key < $1.key }),
                     let first = passed.map(\.json).min()
                 else { continue }
                 let more = passed.count > 1 ? " and \(passed.count - 1) more" : ""
+                let (edit, keeping, ending) =
+                    list == SegmentStopSearch.excluded
+                    ? ("excluded from", "exclude it from", "remove it from 'excluded' of")
+                    : ("put in", "copy it into", "take it out of")
                 return .conflict(
                     "nothing was changed: with these files, flag \(name) in \(place) would no longer be off "
-                        + "for \(first)\(more), which somebody has put in segment \(key)",
-                    next: "to keep that, copy it into the segment that the files use; "
-                        + "to end it, take it out of segment \(key) first"
+                        + "for \(first)\(more), which somebody has \(edit) segment \(key)",
+                    next: "to keep that, \(keeping) the segment that the files use; "
+                        + "to end it, \(ending) segment \(key) first"
                 )
             }
         }
         return nil
     }
 
-    private func entries(of search: SegmentStopSearch, passedBy flag: Flag) -> [Value] {
+    /// - Returns: the entries by the name of their list.
+    private func entries(of search: SegmentStopSearch, passedBy flag: Flag) -> [String: [Value]] {
         let (key, place) = (search.whole.subject, self.place(of: search.whole))
-        let document = self.written[ChangedObject(.flag, flag.key.rawValue, in: place.environment)]
-        guard document != .null else { return [] }
+        let document = self.flags[ChangedObject(.flag, flag.key.rawValue, in: place.environment)]
+        guard document != .null else { return [:] }
         let result = document.flatMap { try? FlagDefinition(document: $0) }.map(flag.with) ?? flag
         let stored = { self.store.segment(place, $0)?.definition }
-        let changed = { (key: String) in
-            self.written[ChangedObject(.segment, key, in: place.environment)]
-                .flatMap { try? SegmentDefinition(document: $0) }
-        }
+        let changed = { self.segments[ChangedObject(.segment, $0, in: place.environment)] }
         let before = SegmentReach(of: [flag], segment: stored)
         let after = SegmentReach(of: [result]) { changed($0) ?? stored($0) }
-        return search.found.flatMap { name, found -> [Value] in
+        func passed(_ entries: [Value], of name: String) -> [Value] {
             let lacking = { (segments: [SegmentDefinition]) in
-                let kept = Set(segments.flatMap { $0.document[name].arrayItems ?? [] })
-                return found.entries.filter { !kept.contains($0) }
+                let kept = Set(segments.flatMap { SegmentStopSearch.list(name, of: $0.document) })
+                return entries.filter { !kept.contains($0) }
             }
             if name == SegmentStopSearch.excluded {
                 // An exclusion keeps nobody from a flag that no other segment gives in its place.
@@ -69,10 +80,13 @@ struct BypassedStops {
             guard after.stopping.contains(key) else {
                 return lacking(after.stopping.compactMap { changed($0) ?? stored($0) })
             }
-            guard let attribute = stored(key)?.attribute, document != nil else { return [] }
-            let named = result.ids(givenBy: attribute).subtracting(flag.ids(givenBy: attribute))
-            return found.entries.filter(named.contains)
+            guard let field = stored(key)?.field, document != nil else { return [] }
+            let named = result.ids(givenIn: field).subtracting(flag.ids(givenIn: field))
+            return entries.filter(named.contains)
         }
+        return Dictionary(
+            uniqueKeysWithValues: search.found.map { ($0, passed($1.entries, of: $0)) }
+        )
     }
 
     private func place(of object: ChangedObject) -> EnvironmentID {
@@ -81,10 +95,9 @@ struct BypassedStops {
 }
 
 extension Flag {
-    /// The values of an attribute that its overrides and targets give it to, ahead of all rules.
-    fileprivate func ids(givenBy attribute: String) -> Set<Value> {
-        let field = Target(variation: "", attribute: attribute, values: []).field
-        return Set(
+    /// The values of a field that its overrides and targets give it to, ahead of all rules.
+    fileprivate func ids(givenIn field: String) -> Set<Value> {
+        Set(
             FlagRanking(self).rows.filter {
                 $0.share > .none && !$0.isMoved && $0.list?.field == field
             }

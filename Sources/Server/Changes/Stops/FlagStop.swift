@@ -31,7 +31,8 @@ enum FlagStop: Hashable {
 }
 
 extension RankedRow {
-    fileprivate var stops: [FlagStop] {
+    /// One for each of its `elements`, if it turns the flag off.
+    var stops: [FlagStop] {
         if self.isNamedStop, let rule = self.own?.rule {
             return [.rule(name: rule.id, rule.clauses.key)]
         }
@@ -59,6 +60,17 @@ extension Flag {
             for stop in row.stops { stops[stop] = row.part.rawValue }
         }
         return stops
+    }
+
+    /// The users of one of its stops.
+    func condition(of stop: FlagStop) -> [Clause] {
+        switch stop {
+        case .disabled, .paused: []
+        case .override(let level, let subject): [Clause](listing: subject, of: level.attribute)
+        case .id(let id, let field): [Clause](listing: id, of: field)
+        case .group(let key), .rule(_, let key):
+            FlagGroups(self).ownRules.first { $0.clauses.key == key }?.clauses ?? []
+        }
     }
 
     /// The flag without some stops of its targets and rules.

@@ -74,12 +74,12 @@ struct SegmentStopSearch: Sendable {
     /// Leaves the entries that a source has sent to its files.
     mutating func leave(_ sent: SentElements) {
         for (name, found) in self.found {
-            let entries = sent.unsent(found.entries, in: name, of: self.whole)
+            let entries = found.entries.filter { !sent.contains($0, in: name) }
             self.found[name] = entries.isEmpty ? nil : (entries, found.revision)
         }
     }
 
-    fileprivate static func list(_ name: String, of document: Value) -> [Value] {
+    static func list(_ name: String, of document: Value) -> [Value] {
         document[name].arrayItems ?? []
     }
 }

@@ -3,6 +3,7 @@ internal import Declarative
 internal import FlagStore
 internal import Flags
 internal import Ledger
+internal import Merging
 
 /// Finds in the history the changes that made the stops which another version of a flag lacks.
 struct StopSearch: Sendable {
@@ -56,16 +57,22 @@ struct StopSearch: Sendable {
         }
     }
 
-    /// Leaves the named rules that a source has sent to its files.
-    mutating func leave(_ sent: SentElements, of object: ChangedObject) {
-        let rules = self.present.targeting.rules.filter {
-            self.found[.rule(name: $0.id, $0.clauses.key)] != nil
+    /// Leaves the stops of lists that a source has sent to its files.
+    mutating func leave(_ sent: SentElements) {
+        for row in FlagRanking(self.present).rows {
+            for (stop, element) in zip(row.stops, row.elements)
+            where self.found[stop] != nil && sent.contains(element) {
+                self.found[stop] = nil
+            }
         }
-        guard !rules.isEmpty else { return }
-        let unsent = sent.unsent(rules.map(\.document), in: Flag.Field.rules.rawValue, of: object)
-        for rule in rules where !unsent.contains(rule.document) {
-            self.found[.rule(name: rule.id, rule.clauses.key)] = nil
-        }
+    }
+
+    /// The last revision that made one of the found stops for some users of an override; `nil` if none did.
+    func revision(against override: Override) -> Revision? {
+        let users = [Clause](listing: override.subject, of: override.level.attribute)
+        return self.found.filter { stop, _ in
+            !stop.isState && !self.present.condition(of: stop).excludes(users)
+        }.values.map(\.revision).max()
     }
 
     /// Takes the next older change of the flag.
@@ -73,13 +80,19 @@ struct StopSearch: Sendable {
         let changed = row.before.fields.filter { Self.fields.contains($0.key) }
         guard self.isOpen, !changed.isEmpty else { return }
         self.members.merge(changed) { $1 }
-        guard let earlier = try? Flag(members: self.members).stops else {
+        guard let flag = try? Flag(members: self.members) else {
             self.open = [:]
             return
         }
+        let earlier = flag.stops
         // The archive and a rollback have their own ways back.
         let isChosen = ![.archive, .rollback, .emergencyRollback].contains(row.action)
         for (stop, name) in self.open where earlier[stop] == nil {
+            // Whoever narrows a named rule turns nobody off.
+            let wider = stop.name.flatMap { name in earlier.keys.first { $0.name == name } }
+            if let wider, self.present.condition(of: stop).implies(flag.condition(of: wider)) {
+                continue
+            }
             self.open[stop] = nil
             if self.mustStay(row), isChosen || !stop.isState {
                 self.found[stop] = (name, row.revision)

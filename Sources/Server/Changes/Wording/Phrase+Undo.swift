@@ -40,6 +40,14 @@ extension Phrase {
         en: "revision {1} turned off {0} again; to end that, undo that revision",
         es: "la revisión {1} volvió a apagar {0}; para cambiarlo, deshaz esa revisión"
     )
+    static let staysRemoved = Phrase(
+        en: "{0} does not return to {1}, because the source {2} has removed it since",
+        es: "{0} no vuelve a {1}, porque la fuente {2} lo quitó después"
+    )
+    static let allStayRemoved = Phrase(
+        en: "{0} and {3} more do not return to {1}, because the source {2} has removed them since",
+        es: "{0} y {3} más no vuelven a {1}, porque la fuente {2} los quitó después"
+    )
     static let undoRemoved = Phrase(
         en: "{0} was removed since",
         es: "{0} se eliminó después"

@@ -108,8 +108,14 @@ extension DesiredState.PlacedFlag {
             names.contains(ObjectFields.name(override.level, override.subject))
         }
         let own = self.definition.targeting.overrides.filter { !isKept($0) }
-        self.definition.targeting.overrides =
-            (own + present.targeting.overrides.filter(isKept)).sorted { $0.precedes($1) }
+        let others = self.drift(in: present).targeting.overrides.filter(isKept)
+        self.definition.targeting.overrides = (own + others).sorted { $0.precedes($1) }
+    }
+
+    /// The version of a flag from which the file takes its drift.
+    func drift(in present: Flag) -> FlagDefinition {
+        self.ignored.union(self.kept).contains(.variations)
+            ? present.definition : present.definition.following(renamesIn: self.definition)
     }
 }
 

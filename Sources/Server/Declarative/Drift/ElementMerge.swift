@@ -43,12 +43,7 @@ struct ElementMerge {
                 elsewhere: flag?.items(standingFor: name) ?? []
             )
             base.values[name] = Value.array(list).json
-            guard isContested else { continue }
-            contested.append(name)
-            if let flag, name == Flag.Field.rules.rawValue {
-                let rules = flag.rules(file.lists[name] ?? [], keepingStopsUnknownTo: digest)
-                mine.values[name] = rules.isEmpty ? nil : Value.array(rules).json
-            }
+            if isContested { contested.append(name) }
         }
         guard
             let result = try? Self.merged(
@@ -154,19 +149,6 @@ struct ElementMerge {
 }
 
 extension Flag {
-    /// The rules of files, in which those that others have turned off since the last files stay so.
-    fileprivate func rules(_ stated: [Value], keepingStopsUnknownTo last: ListDigest) -> [Value] {
-        let isOff = { (rule: Rule) in self.share(of: rule.serve) == .none }
-        let stops = self.targeting.rules.filter { $0.isNamed && isOff($0) }.filter { stop in
-            let element = ListElement.all(in: [stop.document])[0]
-            return !last.entries.contains { $0.key == element.key && $0.content == element.content }
-        }
-        return stated.map { item in
-            guard let rule = try? Rule(document: item), !isOff(rule) else { return item }
-            return stops.first { $0.id == rule.id }?.document ?? item
-        }
-    }
-
     /// The merge of two edits of an audience; `nil` if they conflict.
     fileprivate func audience(
         merging mine: Audience,

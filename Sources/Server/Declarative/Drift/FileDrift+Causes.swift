@@ -111,14 +111,20 @@ extension FileDrift {
     }
 
     /// The warning about it.
-    func warning(in current: CurrentState) -> Phrase {
+    ///
+    /// - Parameter stops: the causes that its fields would have without a source.
+    func warning(in current: CurrentState, stops: [String: DriftCause]) -> Phrase {
+        let revisions = self.fields.compactMap { stops[$0] }.filter(\.isStop).map(
+            \.inAnswers.revision
+        )
+        let naming = { (advice: Phrase) in revisions.max().map { .endsStop(advice, $0) } ?? advice }
         let place = try? EnvironmentID(parsing: self.environment)
         let isRolledBack =
             self.object.kind == .flag && self.fields.contains(Flag.Field.status.rawValue)
             && place.flatMap { current.flags[$0]?[FlagKey(self.subject)] }?.status == .rolledBack
         let subject = self.object.phrase(naming: self.fields)
         return switch self.knownCause {
-        case .merged: .driftInList(subject)
+        case .merged: naming(.driftInList(subject))
         case .ignored: .editIgnored(subject)
         case .rollback: .driftOfRollback(subject, self.revision)
         case .turnedOff:
@@ -126,7 +132,7 @@ extension FileDrift {
                 ?? .driftOfAudience(subject, self.revision)
         case .scheduled: .driftOfSchedule(subject, self.revision)
         case .unchanged, .archived:
-            isRolledBack ? .driftOfEmergency(subject) : .driftOfSource(subject)
+            isRolledBack ? .driftOfEmergency(subject) : naming(.driftOfSource(subject))
         }
     }
 }

@@ -8,7 +8,7 @@ package struct ObjectFields: Sendable {
     /// The name of the unit that an object has while it exists and is not archived.
     package static let existence = ""
     /// The name of a segment's list of IDs.
-    static let included = "included"
+    package static let included = "included"
     private static let flagLists = FlagMerge.fields.inOrder
         .filter { $0 != .rollout && $0 != .overrides }.map(\.rawValue)
     private static let overridePrefix = "\(Flag.Field.overrides.rawValue)/"

@@ -2,6 +2,7 @@ internal import BanderaClientProtocol
 internal import BanderaReleases
 internal import FlagStore
 internal import Flags
+internal import Merging
 
 /// Compares one object of a named source three ways: in the files, in the cluster, and as the source sent it last.
 struct ObjectMerge {
@@ -70,10 +71,14 @@ struct ObjectMerge {
         if let base, base.hashes != self.record.hashes {
             self.edit = SourceEdit(base: base, file: file, hasGroups: flag?.hasGroupRules == true)
         }
-        let movesOtherShare = self.movesOtherShare
+        let (movesOtherShare, endedCopies) = (self.movesOtherShare, self.endedCopies(in: flag))
         for name in self.live.written(by: self.wanted).union(movesOtherShare ? [Self.rollout] : [])
             .sorted()
         {
+            if endedCopies.contains(name), protected[name] == nil {
+                self.written.insert(SourceRecord.key(name))
+                continue
+            }
             self.compare(name, protected: protected[name], movesOtherShare, hasRun, isOwed)
             if self.isLeftOut { return }
         }
@@ -86,6 +91,7 @@ struct ObjectMerge {
         }
         self.mergeLists(of: view?.flag ?? flag, hasRun, isOwed)
         self.noteLists(of: flag)
+        self.noteLostSets(hasRun)
         if !self.contested.isEmpty {
             self.warnings.append(.changedOnBothSides(object.phrase(naming: self.contested)))
         }
@@ -117,6 +123,32 @@ struct ObjectMerge {
                     than: change.after,
                     isStoredInRules: name == rules
                 )
+        }
+    }
+
+    /// The units of the overrides that only repeat a tester whom the files remove.
+    private func endedCopies(in flag: Flag?) -> Set<String> {
+        guard let flag, let base, !flag.targeting.overrides.isEmpty,
+            !base.matches(Flag.Field.targets.rawValue, in: self.file),
+            let change, let wanted = try? FlagDefinition(document: change.after)
+        else { return [] }
+        let (sent, staying) = (SentElements(base, of: .flag), flag.with(wanted).grants)
+        let copies = FlagRanking(flag).rows.filter { $0.form == .copy && $0.share > .none }
+        return Set(
+            copies.flatMap { row in
+                row.elements.filter { sent.contains($0) && !staying.contains($0) }
+                    .map { ObjectFields.name(row.level ?? .user, $0.name) }
+            }
+        ).filter { self.wanted[$0] == nil }
+    }
+
+    /// Names the sets that were to write the fields which are drift now.
+    private mutating func noteLostSets(_ hasRun: SourceMerge.HasRun) {
+        let names = self.causes.filter { $1 == .unchanged }.keys.sorted()
+        let sets = Dictionary(grouping: names) { self.record.sets[SourceRecord.key($0)] ?? .zero }
+        for (set, names) in sets.sorted(by: { $0.key < $1.key })
+        where set > .zero && !hasRun(set, true) {
+            self.warnings.append(.setHasNotRun(self.object.phrase(naming: names), set))
         }
     }
 

@@ -1,26 +1,54 @@
-internal import FlagStore
+internal import BanderaClientProtocol
+internal import BanderaReleases
 package import Flags
 
-/// The elements of lists that a named source has sent: its files can end an "off" only among these.
+/// The elements of an object in the last files of its source, and in those that still wait.
 package struct SentElements: Sendable {
-    private let source: String
-    /// By the name of their record.
-    private let resources: [String: [Resource]]
+    package let source: String
+    /// `false` if an earlier release has recorded a list, whose elements are then missing.
+    package let isComplete: Bool
+    private let record: SourceRecord
+    /// The key and the content of each element, by the name of its list.
+    private var lists: [String: Set<String>] = [:]
 
-    /// - Parameter records: those of all sources of the organization.
-    package init(by source: String, records: [Resource]) {
-        self.source = source
-        self.resources = Dictionary(grouping: records) { SourceRecord.owner(of: $0.name) }
+    init(_ record: SourceRecord, of kind: ChangedObject.Kind) {
+        let names = ObjectFields.listNames(of: kind)
+        (self.source, self.record) = (record.source, record)
+        self.isComplete = names.allSatisfy { record.list(hashed: record.hashes[$0]) != nil }
+        for name in names {
+            self.lists[name] = Set(
+                record.versions(of: name).flatMap(\.entries).map { $0.key + $0.content }
+            )
+        }
     }
 
-    /// The items that neither its last files nor those that still wait had in a list of an object.
-    package func unsent(_ items: [Value], in list: String, of object: ChangedObject) -> [Value] {
-        guard let record = SourceRecord(self.resources[SourceRecord.name(of: object)] ?? []),
-            record.source == self.source
-        else { return items }
-        let sent = Set(record.versions(of: list).flatMap(\.entries).map { $0.key + $0.content })
-        return items.filter { item in
-            !ListElement.all(in: [item]).allSatisfy { sent.contains($0.key + $0.content) }
+    /// Whether they have an item of a list.
+    package func contains(_ item: Value, in list: String) -> Bool {
+        ListElement.all(in: [item]).allSatisfy {
+            self.lists[list]?.contains($0.key + $0.content) == true
         }
+    }
+
+    /// Whether they have an element of a flag, in either of its forms.
+    package func contains(_ element: FlagElement) -> Bool {
+        let hasRule = { (rule: Rule) in self.contains(rule.document, in: Flag.Field.rules.rawValue)
+        }
+        switch element {
+        case .rule(let rule): return hasRule(rule)
+        case .target(let list):
+            return self.contains(list.document, in: Flag.Field.targets.rawValue)
+                || Rule.moving(list, from: .targets).allSatisfy(hasRule)
+        case .override(let list):
+            let override = list.override(for: list.values[0])
+            return override.map(self.record.has) == true
+                || Rule.moving(list, from: .overrides).allSatisfy(hasRule)
+        }
+    }
+}
+
+extension SourceRecord {
+    fileprivate func has(_ override: Override) -> Bool {
+        self.hashes[Self.key(ObjectFields.name(override.level, override.subject))]
+            == ListDigest.hash(override.document.json)
     }
 }

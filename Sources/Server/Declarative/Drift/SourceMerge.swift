@@ -40,7 +40,7 @@ package struct SourceMerge: Sendable {
     ///   - anticipated: the schedules that run before the files, in order.
     package init(
         _ plan: FilePlan,
-        records: [Resource],
+        records: SourceRecords,
         protected: DriftCauses,
         anticipated: [StoredChangeSet],
         hasRun: HasRun,
@@ -49,7 +49,7 @@ package struct SourceMerge: Sendable {
         self.request = plan.request
         self.current = plan.current
         self.anticipated = Set(anticipated.map(\.set.id))
-        self.resources = Dictionary(grouping: records) { SourceRecord.owner(of: $0.name) }
+        self.resources = records.resources
         self.stored = self.resources.compactMapValues(SourceRecord.init)
         for item in plan.desired.segments { self.joinRecords(of: item) }
         let changes = Dictionary(plan.steps.map(\.change).map { ($0.object, $0) }) { $1 }

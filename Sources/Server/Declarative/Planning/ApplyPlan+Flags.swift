@@ -37,7 +37,8 @@ extension ApplyPlan {
         wanted.keepUnsaid(of: present, said: item.said)
         let staying = item.ignored.union(item.kept)
         let keepsGroups = staying.contains(.rollout) && wanted.keepGroups(of: known)
-        for field in staying.inOrder { wanted.take(field, from: present) }
+        let drift = item.kept.isEmpty ? present : item.drift(in: known)
+        for field in staying.inOrder { wanted.take(field, from: drift) }
         // An audience that the kept rules store already would limit all of them.
         if staying.contains(.rules), known.hasMovedAudience,
             wanted.audience == known.rolloutAudience

@@ -74,11 +74,13 @@ package struct FilePlan: Sendable {
     ///
     /// - Parameters:
     ///   - merged: the documents of the flags and segments that have their drift already.
+    ///   - stops: the differences that would end an "off", whichever cause their drift has.
     ///   - amend: gives the flag of a step the drift within its lists, and returns that.
     ///   - amendSegment: the same for a segment.
     package func keeping(
         _ drift: [String: [FileDrift]],
         merged: [ChangedObject: Value] = [:],
+        stops: DriftCauses = [:],
         amend: (ApplyStep, inout FlagDefinition) -> [FileDrift] = { _, _ in [] },
         amendSegment: (ApplyStep, inout SegmentDefinition) -> [FileDrift] = { _, _ in [] }
     ) throws(FileFailure) -> FilePlan {
@@ -101,7 +103,9 @@ package struct FilePlan: Sendable {
             plan.steps =
                 try ImportMerge.detaching(before: plan.steps, in: self.current) + plan.steps
         }
-        plan.warnings += plan.drift.map { $0.warning(in: self.current).english }
+        plan.warnings += plan.drift.map {
+            $0.warning(in: self.current, stops: stops[$0.object] ?? [:]).english
+        }
         plan.warnings += ApplyWarnings.missing(in: plan.steps, from: self.current)
         plan.warnings += ApplyWarnings.ignored(self.desired, self.current)
         plan.warnings += ApplyWarnings.lostFloats(self.desired, self.current)

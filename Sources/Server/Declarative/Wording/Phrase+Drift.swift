@@ -15,6 +15,14 @@ extension Phrase {
         es:
             "drift en {0}: se conserva lo que otros agregaron o quitaron; para tener solo la lista de los archivos, usa overwrite"
     )
+    static let endsStop = Phrase(
+        en: "{0}, which ends what revision {1} turned off",
+        es: "{0}, lo que vuelve a encender lo que apagó la revisión {1}"
+    )
+    static let setHasNotRun = Phrase(
+        en: "the files sent {0} in change set {1}, which has not run",
+        es: "los archivos enviaron {0} en el conjunto de cambios {1}, que no se ejecutó"
+    )
     static let driftOfRollback = Phrase(
         en:
             "drift in {0}: not applied, because it would reverse the rollback or undo of revision {1}; correct the file, or use overwrite",

@@ -1,0 +1,98 @@
+internal import BanderaClientProtocol
+internal import BanderaWire
+internal import Declarative
+internal import FlagStore
+internal import Flags
+internal import Ledger
+internal import Service
+
+/// A commit writes nothing for an element that a person has removed already. It stays removed if that person undoes their change.
+extension Undoing {
+    /// The result for a flag, without the elements that its source has removed.
+    mutating func followingSource(
+        _ wanted: Flag,
+        of present: Flag,
+        _ change: PastChange,
+        in place: EnvironmentID
+    ) throws(Status) -> Flag {
+        guard wanted.targeting != present.targeting, let sent = self.sent(for: change) else {
+            return wanted
+        }
+        var search = RemovalSearch(
+            open: wanted.grants.subtracting(present.grants).filter { !sent.contains($0) }
+        )
+        guard !search.open.isEmpty else { return wanted }
+        var members = present.document.fields
+        try self.ledger.visitRows(of: present, in: place) { row in
+            let later = members
+            members.merge(row.before.fields) { $1 }
+            guard row.sourceName == sent.source else { return true }
+            let grants = { (members: [String: Value]) in (try? Flag(members: members))?.grants ?? []
+            }
+            search.take(from: row.before == .null ? [] : grants(members), to: grants(later))
+            return !search.open.isEmpty
+        }
+        guard !search.found.isEmpty else { return wanted }
+        self.warn(of: search.found.map(\.name), change, sent)
+        return wanted.without(search.found)
+    }
+
+    /// The same for the IDs of a segment.
+    mutating func followingSource(
+        _ wanted: SegmentDefinition,
+        of present: SegmentDefinition,
+        _ change: PastChange
+    ) throws(Status) -> SegmentDefinition {
+        guard let sent = self.sent(for: change) else { return wanted }
+        let name = ObjectFields.included
+        var search = RemovalSearch(
+            open: Set(wanted.included.map(Value.string))
+                .subtracting(present.included.map(Value.string))
+                .filter { !sent.contains($0, in: name) }
+        )
+        guard !search.open.isEmpty else { return wanted }
+        try Status.reading { () throws(LedgerError) in
+            try self.ledger.visitChanges(
+                of: change.object,
+                in: self.organization,
+                at: self.context.store.applied,
+                limit: ChangeLimits.objectHistoryRowsMax
+            ) { row in
+                guard row.sourceName == sent.source else { return true }
+                let ids = [row.before, row.after].map { Set(SegmentStopSearch.list(name, of: $0)) }
+                search.take(from: ids[0], to: ids[1])
+                return !search.open.isEmpty
+            }
+        }
+        var result = wanted
+        let isRemoved = { (id: String) in search.found.contains(.string(id)) }
+        self.warn(of: wanted.included.filter(isRemoved), change, sent)
+        result.included.removeAll(where: isRemoved)
+        return result
+    }
+
+    private mutating func sent(for change: PastChange) -> SentElements? {
+        let records = self.records ?? SourceRecords(of: self.organization, in: self.context.store)
+        self.records = records
+        return records.elements(of: change.object).flatMap { $0.isComplete ? $0 : nil }
+    }
+
+    private mutating func warn(of names: [String], _ change: PastChange, _ sent: SentElements) {
+        guard let first = names.min().map({ TextRules.abridged($0) }) else { return }
+        let warning: Phrase = names.count == 1 ? .staysRemoved : .allStayRemoved
+        self.warnings.append(warning(first, change.object.phrase, sent.source, names.count - 1))
+    }
+}
+
+/// Finds the elements that a source's last write of them has added, among those that its files lack now.
+private struct RemovalSearch<Element: Hashable> {
+    var open: Set<Element>
+    var found: Set<Element> = []
+
+    /// Takes the next older write of the source.
+    mutating func take(from before: Set<Element>, to after: Set<Element>) {
+        let changed = self.open.filter { before.contains($0) != after.contains($0) }
+        self.open.subtract(changed)
+        self.found.formUnion(changed.intersection(after))
+    }
+}
