@@ -114,6 +114,26 @@ struct IncidentCommitTests {
         #expect(try self.values("ana --company bank --role GUEST --plan A") == [false])
     }
 
+    @Test func aFileEndsItsOverrideBehindAnExceptionBesideOneThatStays() throws {
+        try self.commit("rollout_percentage: 0", "")
+        try self.admin.run("flag off pay --plan A")
+        try self.admin.run("flag override set pay off --for user=kim")
+        try self.commit(Self.overrides("bob", "tom"), "")
+        try self.commit(Self.overrides("bob"), "")
+        #expect(try self.values("bob", "tom") == [true, false])
+    }
+
+    @Test func aRollbackOutOfTheArchiveOutlastsAFile() throws {
+        let first = try self.commit("rollout_percentage: 0", "")["change_set"]
+        try self.commit("rollout_percentage: 100", "")
+        try self.admin.run("flag archive pay --yes")
+        try self.admin.run("flag rollback pay --to \(first)")
+        #expect(
+            try self.commit("rollout_percentage: 100", "")["drift"].each("cause") == ["rollback"]
+        )
+        #expect(try self.values("ana") == [false])
+    }
+
     @Test func aLockForOtherUsersIsWritten() throws {
         try self.commit("rollout_percentage: 0")
         try self.admin.run("flag off pay --plan B")
@@ -154,7 +174,7 @@ struct IncidentCommitTests {
         try commit("new", "old")
         try self.admin.run("flag \(stop)")
         try self.admin.run("flag on pay --user eva")
-        try commit("next", "legacy")
+        for _ in 1...2 { try commit("next", "legacy") }
         #expect(try self.admin.run("flag get pay")["off_variation"] == "legacy")
         #expect(try self.values("u --company bank --role GUEST", "u", "eva") == ["b", "a", "a"])
     }

@@ -125,6 +125,7 @@ struct LaterChanges {
             search?.take(row)
             return row.revision > last && search?.isOpen == true
         }
+        search?.finish()
         if let revision = search?.found.values.map(\.revision).max() {
             throw self.change.refusal(.undoTurnedOffAgain, revision)
         }

@@ -69,11 +69,13 @@ struct FieldSearch {
             self.undo = whole
             return
         }
-        self.finishUndo()
+        if let undo = self.undo.take() { self.compare(undo) }
         if row.source == UndoRequest.source { self.undo = row } else { self.compare(row) }
     }
 
-    mutating func finishUndo() {
+    /// Takes the end of the rows.
+    mutating func finish() {
+        self.stops?.finish()
         if let row = self.undo.take() { self.compare(row) }
     }
 
@@ -83,7 +85,12 @@ struct FieldSearch {
     private mutating func compare(_ row: ObjectRow) {
         guard !self.open.isEmpty else { return }
         let (before, after) = self.versions(in: row)
-        for name in before.differing(from: after).intersection(self.open) {
+        var names = before.written(by: after)
+        // A flag leaves the archive disabled, and can return to an earlier revision with that.
+        if names.contains(ObjectFields.existence) {
+            names.subtract([Flag.Field.enabled, .status].map(\.rawValue))
+        }
+        for name in names.intersection(self.open) {
             // Leaving the archive is recorded as a rollback too.
             let takesBack =
                 row.source == UndoRequest.source

@@ -125,7 +125,7 @@ struct ProtectedChanges: Sendable {
                 return searches[object]?.isOpen == true
             }
         }
-        for object in searches.keys { searches[object]?.finishUndo() }
+        for object in searches.keys { searches[object]?.finish() }
         var segments = try self.segmentStops(reading: ledger)
         let stopped = searches.filter { $1.stops?.found.isEmpty == false }.keys
         let lists = Dictionary(grouping: segments.filter { !$1.found.isEmpty }, by: \.value.whole)

@@ -121,10 +121,13 @@ extension FlagDefinition {
         let ended = Set(present.stops.keys).subtracting(staying)
             .subtracting(Flag(unstored: self).stops.keys)
         let names = Set(staying.compactMap(\.name))
-        var merge = RankingMerge(
-            from: source.yielding(to: names, of: present),
-            to: present.without(ended)
-        )
+        var target = present.without(ended)
+        // Overrides are drift one by one, so one that stays keeps none of the others.
+        if !kept.contains(.rules), !ignored.contains(.overrides) {
+            let stated = Set(Flag(unstored: self).allOverrides)
+            target.removeMovedOverrides { present.isOn($0.variation) && !stated.contains($0) }
+        }
+        var merge = RankingMerge(from: source.yielding(to: names, of: present), to: target)
         merge.keptRules = names
         self = Flag(unstored: self).yielding(to: names, of: present).definition
         // A source that had edited such a list would have been merged with it.

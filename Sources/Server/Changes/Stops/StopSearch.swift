@@ -24,6 +24,8 @@ struct StopSearch: Sendable {
     private var members: [String: Value]
     /// The stops whose origin is not known yet.
     private var open: [FlagStop: String]
+    /// The rows of one change set so far, as one: a set can remove a stop, and add it again.
+    private var change: ObjectRow?
 
     /// `nil` if the other version has all stops.
     ///
@@ -75,8 +77,16 @@ struct StopSearch: Sendable {
         }.values.map(\.revision).max()
     }
 
-    /// Takes the next older change of the flag.
+    /// Takes the next older row of the flag.
     mutating func take(_ row: ObjectRow) {
+        let whole = self.change?.joined(with: row)
+        if whole == nil { self.finish() }
+        self.change = whole ?? row
+    }
+
+    /// Takes the end of the rows, or of those of one change.
+    mutating func finish() {
+        guard let row = self.change.take() else { return }
         let changed = row.before.fields.filter { Self.fields.contains($0.key) }
         guard self.isOpen, !changed.isEmpty else { return }
         self.members.merge(changed) { $1 }

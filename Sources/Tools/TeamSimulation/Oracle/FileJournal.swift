@@ -80,7 +80,6 @@ struct FileJournal {
             let named = call.entries.map { id, _ in id }
             self.bases = self.bases.filter { id, _ in
                 turn.before.flag(id) != nil || named.contains(id)
-                    || !named.contains { $0.environment == id.environment }
             }
         }
         for (id, entry) in call.entries {
