@@ -80,6 +80,16 @@ struct IncidentCommitTests {
         #expect(try self.values("ana") == [true])
     }
 
+    @Test func anUndoEndsTheOverrideByWhichACommitHasKeptItsException() throws {
+        try self.commit("rollout_percentage: 100")
+        let incident = try self.admin.run("flag off pay --user kim")["id"]
+        let override = "overrides: [{level: company, subject: bank, variation: 'on'}]"
+        try self.commit("rollout_percentage: 100, \(override)")
+        try self.commit("rollout_percentage: 100")
+        try self.admin.run("undo \(incident)")
+        #expect(try self.values("kim") == [true])
+    }
+
     @Test func theUndoOfACommitBringsItsTesterBack() throws {
         try self.commit(Self.testers("ana, bob"))
         try self.admin.run("undo \(try self.commit(Self.testers("bob"))["change_set"])")

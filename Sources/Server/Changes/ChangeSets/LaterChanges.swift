@@ -102,7 +102,21 @@ struct LaterChanges {
                 self.present.definition.changes(since: base).inOrder.map(\.rawValue)
             )
         }
-        return merge.merged
+        return self.withoutEndedCopies(result, since: base).definition
+    }
+
+    /// A result without the overrides by which later changes have repeated a target that it ends.
+    private func withoutEndedCopies(_ result: Flag, since base: FlagDefinition) -> Flag {
+        guard self.isChanged, result.targeting.targets != self.present.targeting.targets else {
+            return result
+        }
+        let ended = self.present.targetsAsOverrides
+            .subtracting(result.withListsInPlace().targetsAsOverrides)
+            .subtracting(base.targeting.overrides)
+            .intersection(self.present.targeting.overrides)
+        var flag = result
+        flag.targeting.overrides.removeAll(where: ended.contains)
+        return flag
     }
 
     /// Refuses to end a stop that somebody has made again.
