@@ -71,6 +71,14 @@ struct BypassedStopsTests {
         #expect(try commit().status == 0 && self.served("ana") == [true])
     }
 
+    @Test func theRefusalCountsAllIDsOfALongList() throws {
+        try self.block("--source git")
+        let ids = (0..<17_000).map { "u\($0)" }.joined(separator: "\n")
+        try self.admin.command("segment add blocked -f -", input: ids)
+        let refusal = try self.send("apply --source git --prune", [:], "rollout_percentage: 100")
+        #expect(refusal.error.contains(#""ana" and 17000 more"#))
+    }
+
     @Test(arguments: ["", "--source git"]) func otherTestersAreWritten(options: String) throws {
         try self.block(options)
         let fields = Self.off(for: "blocked") + ", targets: [{variation: 'on', values: [bob]}]"

@@ -44,7 +44,7 @@ struct Protection: Sendable {
         var rest = self
         rest.scheduled = self.scheduled.filter { !source.known.contains($0.key) }
         rest.segments = self.segments.filter {
-            source.causes[$1.whole]?[ObjectFields.existence] == nil
+            [nil, .merged].contains(source.causes[$1.whole]?[ObjectFields.existence])
         }
         return rest
     }

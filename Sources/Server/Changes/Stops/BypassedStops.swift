@@ -30,11 +30,16 @@ struct BypassedStops {
 
     /// The refusal for the first flag that passes an entry; `nil` if none does.
     func failure(for searches: [SegmentStopSearch]) -> FileFailure? {
-        for search in searches.sorted(by: { $0.whole.subject < $1.whole.subject }) {
-            let (key, place) = (search.whole.subject, self.place(of: search.whole))
+        let wholes = Dictionary(grouping: searches, by: \.whole)
+        for (whole, parts) in wholes.sorted(by: { $0.key.subject < $1.key.subject }) {
+            let (key, place) = (whole.subject, self.place(of: whole))
+            let found = Dictionary(
+                parts.flatMap { $0.found.mapValues(\.entries) }.map { ($0, $1) },
+                uniquingKeysWith: +
+            )
             for name in self.store.flags(reachedFrom: [.segment(key)], in: place) {
                 guard let flag = self.store.flag(place, name)?.flag,
-                    let (list, passed) = self.entries(of: search, passedBy: flag)
+                    let (list, passed) = self.entries(found, of: whole, passedBy: flag)
                         .filter({ !$1.isEmpty }).min(by: { $0.key < $1.key }),
                     let first = passed.map(\.json).min()
                 else { continue }
@@ -54,9 +59,13 @@ struct BypassedStops {
         return nil
     }
 
-    /// - Returns: the entries by the name of their list.
-    private func entries(of search: SegmentStopSearch, passedBy flag: Flag) -> [String: [Value]] {
-        let (key, place) = (search.whole.subject, self.place(of: search.whole))
+    /// - Parameter found: the entries that must stay, by the name of their list.
+    private func entries(
+        _ found: [String: [Value]],
+        of segment: ChangedObject,
+        passedBy flag: Flag
+    ) -> [String: [Value]] {
+        let (key, place) = (segment.subject, self.place(of: segment))
         let document = self.flags[ChangedObject(.flag, flag.key.rawValue, in: place.environment)]
         guard document != .null else { return [:] }
         let result = document.flatMap { try? FlagDefinition(document: $0) }.map(flag.with) ?? flag
@@ -85,7 +94,7 @@ struct BypassedStops {
             return entries.filter(named.contains)
         }
         return Dictionary(
-            uniqueKeysWithValues: search.found.map { ($0, passed($1.entries, of: $0)) }
+            uniqueKeysWithValues: found.map { ($0, passed($1, of: $0)) }
         )
     }
 

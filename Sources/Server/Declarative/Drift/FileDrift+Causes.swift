@@ -124,7 +124,8 @@ extension FileDrift {
             && place.flatMap { current.flags[$0]?[FlagKey(self.subject)] }?.status == .rolledBack
         let subject = self.object.phrase(naming: self.fields)
         return switch self.knownCause {
-        case .merged: naming(.driftInList(subject))
+        case .merged:
+            self.fields.isEmpty ? .editedListStays(subject) : naming(.driftInList(subject))
         case .ignored: .editIgnored(subject)
         case .rollback: .driftOfRollback(subject, self.revision)
         case .turnedOff:

@@ -20,6 +20,7 @@ package struct SourceMerge: Sendable {
     package private(set) var merged: [ChangedObject: Value] = [:]
     private let request: ApplyRequest
     private let current: CurrentState
+    private let hasExports: Bool
     /// The schedules that run before the files.
     private let anticipated: Set<Revision>
     /// The resources of all sources' records, by the name of the record.
@@ -47,7 +48,7 @@ package struct SourceMerge: Sendable {
         isOwed: IsOwed
     ) {
         self.request = plan.request
-        self.current = plan.current
+        (self.current, self.hasExports) = (plan.current, plan.hasExports)
         self.anticipated = Set(anticipated.map(\.set.id))
         self.resources = records.resources
         self.stored = self.resources.compactMapValues(SourceRecord.init)
@@ -62,7 +63,21 @@ package struct SourceMerge: Sendable {
         let definitions = Dictionary(
             plan.steps.compactMap { step in step.definition.map { (step.change.object, $0) } }
         ) { $1 }
+        let segments = Dictionary(
+            grouping: objects.filter { $0.kind == .segment && !$1.values.isEmpty },
+            by: \.0.environment
+        )
         for (object, fields) in objects {
+            var causes = protected[object] ?? [:]
+            // Its IDs would be lost, whereas the archive keeps the drift of a flag.
+            if object.kind == .segment, fields.values.isEmpty, causes.isEmpty,
+                self.own(SourceRecord.name(of: object))?.lacksIDs(
+                    of: ObjectFields(changes[object]?.before ?? .null),
+                    among: segments[object.environment]?.map(\.1) ?? []
+                ) == true
+            {
+                causes[ObjectFields.existence] = .merged
+            }
             let flag =
                 object.kind == .flag ? flags[object.environment]?[FlagKey(object.subject)] : nil
             self.merge(
@@ -71,7 +86,7 @@ package struct SourceMerge: Sendable {
                 changes[object],
                 flag,
                 self.view(of: flag, for: items[object], wanted: definitions[object]),
-                protected[object] ?? [:],
+                causes,
                 hasRun,
                 isOwed
             )
@@ -205,6 +220,22 @@ package struct SourceMerge: Sendable {
         self.stored[name].flatMap { $0.source == self.request.sourceName ? $0 : nil }
     }
 
+    /// The base of a segment that no source has sent, unless the files are an export, whose author saw its IDs.
+    private func adoption(
+        of object: ChangedObject,
+        in file: ObjectFields,
+        _ change: ObjectChange?
+    ) -> SourceRecord? {
+        guard object.kind == .segment, let change, !self.hasExports,
+            self.stored[SourceRecord.name(of: object)] == nil
+        else { return nil }
+        return SourceRecord(
+            source: self.request.sourceName,
+            adopting: ObjectFields(change.before),
+            for: file
+        )
+    }
+
     private func view(
         of flag: Flag?,
         for item: DesiredState.PlacedFlag?,
@@ -241,11 +272,12 @@ package struct SourceMerge: Sendable {
     ) {
         let id = SourceRecord.name(of: object)
         let base = self.own(id)
+        let last = base ?? self.adoption(of: object, in: file, change)
         func compared(in view: FlagView?) -> ObjectMerge {
             ObjectMerge(
                 object,
                 in: file,
-                after: base,
+                after: last,
                 change: change,
                 of: flag,
                 view: view,

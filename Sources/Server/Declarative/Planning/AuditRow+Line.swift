@@ -45,12 +45,14 @@ extension DocumentDiff.Entry {
             ("+", new.filter { !had.contains($0) }), ("-", old.filter { !has.contains($0) }),
         ]
         return sides.filter { !$1.isEmpty }.map { sign, entries in
-            let isShort = entries.count <= Self.listedMax
-            return FileTexts.printable(
-                isShort
-                    ? entries.map { sign + $0 }.joined(separator: ", ")
-                    : entries.shortList { sign + $0 }
-            )
+            guard entries.count > Self.listedMax else {
+                return FileTexts.printable(entries.map { sign + $0 }.joined(separator: ", "))
+            }
+            let text = FileTexts.printable(entries.shortList { sign + $0 })
+            // An answer has only the first IDs of a long list.
+            let isCut =
+                self.list == ObjectFields.included && entries.count == FileLimits.idsListedMax
+            return isCut ? text.dropLast() + "+)" : text
         }.joined(separator: ", ")
     }
 

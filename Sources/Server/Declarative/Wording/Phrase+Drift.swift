@@ -15,6 +15,12 @@ extension Phrase {
         es:
             "drift en {0}: se conserva lo que otros agregaron o quitaron; para tener solo la lista de los archivos, usa overwrite"
     )
+    static let editedListStays = Phrase(
+        en:
+            "drift in {0}: not removed, because others have added or removed IDs; to remove it, use 'segment remove' or overwrite",
+        es:
+            "drift en {0}: no se elimina, porque otros agregaron o quitaron ID; para eliminarlo, usa 'segment remove' u overwrite"
+    )
     static let endsStop = Phrase(
         en: "{0}, which ends what revision {1} turned off",
         es: "{0}, lo que vuelve a encender lo que apagó la revisión {1}"
