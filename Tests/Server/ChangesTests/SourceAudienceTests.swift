@@ -48,6 +48,35 @@ struct SourceAudienceTests {
         #expect(try self.served("A", "B") == [40, 0])
     }
 
+    @Test(arguments: ["", "B, C"]) func aMovedListIsEditedBesideTheAudienceOfAPerson(
+        plans: String
+    ) throws {
+        try self.commit("A, B")
+        try self.run("on pay --if os=ios", "update pay --target-companies bank")
+        try self.commit(plans)
+        let served = try ["A --company bank", "C --company bank", "C --company shop"].map {
+            try self.admin.run("evaluate pay --user u --plan \($0)")["value"] == true
+        }
+        #expect(served == [plans.isEmpty, true, false])
+    }
+
+    @Test func theLimitsOfAReleaseFollowANewOffVariation() throws {
+        let apply = { (off: String) in
+            let variations =
+                "[{name: new, value: new}, {name: old, value: old}, {name: safe, value: safe}]"
+            let flag =
+                "key: pay, enabled: true, status: active, target_plans: [A], off_variation: \(off)"
+            let file = "ignore: [state]\nflags: [{\(flag), variations: \(variations)}]"
+            return try self.admin.command("apply -f - -o json", input: file).json
+        }
+        _ = try apply("old")
+        try self.run("rollout pay 50", "on pay --if os=ios")
+        try self.admin.run("release start pay --steps 60%:1h,100%")
+        _ = try apply("safe")
+        #expect(try self.admin.run("evaluate pay --user u --plan B")["value"] == "safe")
+        #expect(try apply("safe")["state"] == "unchanged")
+    }
+
     @Test func aNewAudienceReplacesAMovedOneDuringAnExperiment() throws {
         try self.commit("A")
         try self.run("rollout pay 20", "on pay --role QA")

@@ -82,6 +82,12 @@ struct ElementMerge {
         }
         var audience: Audience?
         let hasWeights = flag.phase != nil || !flag.targeting.weights.isEmpty
+        let editsMovedList =
+            flag.release == nil && !flag.audience.isEverybody
+            && Audience.fields.contains { _, list in
+                all[0].audience[keyPath: list] != all[2].audience[keyPath: list]
+                    && flag.audience[keyPath: list] != flag.rolloutAudience[keyPath: list]
+            }
         if let group {
             guard
                 let lists = flag.audience(
@@ -97,7 +103,7 @@ struct ElementMerge {
             // The audience also limits the rules of the files, so it stays for them, as a group without users.
             if !flag.with(all[0]).givesByRule { all[0].audience = all[2].audience }
             (all[0].rollout, all[2].rollout) = (.none, .none)
-        } else if flag.hasGroupRules, !flag.audience.isEverybody {
+        } else if flag.hasGroupRules, !flag.audience.isEverybody, !editsMovedList {
             // An audience before groups is none of them, so its lists are merged alone.
             audience = flag.audience(
                 merging: all[0].audience,
@@ -106,10 +112,11 @@ struct ElementMerge {
             )
             guard audience != nil else { return nil }
             (all[0].audience, all[2].audience) = (flag.audience, flag.audience)
-        } else if hasWeights, flag.release == nil, flag.hasMovedAudience,
-            all[0].audience != all[2].audience
+        } else if editsMovedList
+            || hasWeights && flag.release == nil && flag.hasMovedAudience
+                && all[0].audience != all[2].audience
         {
-            // The same for the users that weights divide, who stay one group.
+            // The same for the lists of the rollout's group within it, and for the users that weights divide.
             var groups = FlagGroups(flag)
             guard groups.isExact,
                 let lists = flag.audience(

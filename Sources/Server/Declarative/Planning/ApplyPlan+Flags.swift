@@ -36,7 +36,8 @@ extension ApplyPlan {
         if wanted.bucketBy.isEmpty { wanted.bucketBy = present.bucketBy }
         wanted.keepUnsaid(of: present, said: item.said)
         let staying = item.ignored.union(item.kept)
-        let keepsGroups = staying.contains(.rollout) && wanted.keepGroups(of: known)
+        let grouped = self.groups(of: known, servingSidesOf: wanted, except: staying)
+        let keepsGroups = staying.contains(.rollout) && wanted.keepGroups(of: grouped)
         let drift = item.kept.isEmpty ? present : item.drift(in: known)
         for field in staying.inOrder { wanted.take(field, from: drift) }
         // An audience that the kept rules store already would limit all of them.
@@ -46,7 +47,7 @@ extension ApplyPlan {
             wanted.audience = known.audience
         }
         let stated = known.with(wanted)
-        wanted.keepControlled(of: known)
+        wanted.keepControlled(of: grouped)
         wanted = try self.completed(wanted, replacing: present)
         wanted.settleGroups(of: known)
         var result = known.with(wanted)
@@ -68,6 +69,25 @@ extension ApplyPlan {
         var steps = try self.update(of: known, to: result.definition, in: place)
         for index in steps.indices { steps[index].ignored = item.ignored }
         return steps
+    }
+
+    /// The flag whose groups a file keeps, with the on and off variations that it will have.
+    private static func groups(
+        of known: Flag,
+        servingSidesOf file: FlagDefinition,
+        except staying: FieldSet<Flag.Field>
+    ) -> Flag {
+        guard known.hasGroupRules,
+            let wanted = try? self.completed(file, replacing: known.definition)
+        else { return known }
+        var edited = known.definition
+        for field in [Flag.Field.variations, .onVariation, .offVariation]
+        where !staying.contains(field) {
+            edited.take(field, from: wanted)
+        }
+        let hasSameSides =
+            (edited.onVariation, edited.offVariation) == (known.onVariation, known.offVariation)
+        return hasSameSides ? known : known.with(known.carryingGroups(into: edited))
     }
 
     /// The step that gives a flag a complete definition; empty if it has that.

@@ -204,8 +204,18 @@ extension Turn {
         else { return }
         // Merged with the plans of a colleague, the schedule does not lead to those of the file.
         let isMerged = stored.plans(of: id, in: self.before).map { $0 != entry.plans } ?? false
+        // A file without a source ends the rules of colleagues, which the schedule only restates.
+        let rules = [old, new].map { Set($0?.targeting.rules ?? []) }
+        let makesRules = stored.rules(of: id).map {
+            !rules[0].symmetricDifference($0).isDisjoint(
+                with: rules[0].symmetricDifference(rules[1])
+            )
+        }
         self.expect(
-            !written.contains { claim.fields.contains($0) && ($0 != .plans || !isMerged) },
+            !written.contains {
+                claim.fields.contains($0) && ($0 != .plans || !isMerged)
+                    && ($0 != .rules || makesRules != false)
+            },
             .earlyLaunch,
             "the scheduled change of \(id) was made now"
         )
@@ -213,6 +223,16 @@ extension Turn {
 }
 
 extension StoredChangeSet {
+    /// The rules that its last patch of a flag states.
+    fileprivate func rules(of id: FlagID) -> [Rule]? {
+        self.parts.compactMap { part -> [Rule]? in
+            guard case .updateFlag(id.environment, FlagKey(id.key), let patch) = part.command else {
+                return nil
+            }
+            return patch.rules
+        }.last
+    }
+
     /// The plans that it gives a flag; `nil` if it leaves them.
     fileprivate func plans(of id: FlagID, in present: Observation) -> Set<String>? {
         let key = FlagKey(id.key)
