@@ -133,6 +133,33 @@ struct EditSegmentTests {
         #expect(try self.included().count == 100_000)
     }
 
+    @Test func anAdditionNamesTheExclusionsThatItEnds() throws {
+        try self.admin.run("segment put beta --include ana,bob --exclude ana")
+        let answer = try self.admin.run("segment add beta ana bob")
+        #expect(answer["summary"].string.hasSuffix("1 added, 1 already there"))
+        #expect(answer["warnings"] == ["this ends the exclusion from segment beta for ana"])
+    }
+
+    @Test(
+        arguments: [("add", "remove", "u1"), ("remove", "add", "new")],
+        ["--at 1h", "--propose"]
+    )
+    func aRepeatedEditNamesTheWaitingOneAgainstIt(
+        edit: (String, String, String),
+        later: String
+    ) throws {
+        let (verb, opposite, id) = edit
+        try self.admin.run("segment add beta u1 u2")
+        let set = try self.admin.run("segment \(opposite) beta \(id) \(later)")["id"]
+        let warnings = try self.admin.command("segment \(verb) beta \(id)").error
+        #expect(warnings.contains("change set \(set) will still \(opposite) \(id)"))
+        #expect(
+            try !self.admin.command("segment \(verb) beta other u2").error.contains(
+                "will still \(opposite)"
+            )
+        )
+    }
+
     @Test func aRemovalFallsWithTheMovedScheduleThatMakesItsList() throws {
         let first = try self.admin.run("segment add beta u1 u2 --at 48h")["id"]
         try self.admin.run("segment remove beta u1 --at 48h")

@@ -48,6 +48,20 @@ extension LaunchTests {
         #expect(try eva.refusal("proposal approve \(id) --yes").contains("changed"))
     }
 
+    @Test(arguments: ["", "--company a"], ["", "--propose"])
+    func aRepeatedStopNamesTheProposalThatEndsIt(group: String, option: String) throws {
+        try self.run("flag on pay --everybody", "flag off pay \(group)")
+        let id = try self.admin.run("flag on pay \(group) --propose")["id"]
+        let warnings = try self.admin.command("flag off pay \(group) \(option)").error
+        #expect(warnings.contains("bandera proposal reject \(id)"))
+    }
+
+    @Test func aWiderStopNamesThePartThatAnEarlierOneHas() throws {
+        try self.run("flag on pay --everybody", "flag off pay --company a")
+        let warnings = try self.admin.command("flag off pay --company a,b").error
+        #expect(warnings.contains("flag pay was off already for company a:"))
+    }
+
     @Test(arguments: ["--at 1h", "--propose"])
     func aWiderStopNamesTheChangeThatEndsAPartOfIt(later: String) throws {
         try self.run("flag on pay --everybody", "flag off pay --company a")

@@ -35,7 +35,7 @@ extension FlagStore {
         }
     }
 
-    /// The waiting sets that will end some of a flag's exceptions, each with those.
+    /// The waiting sets that will end some of a flag's exceptions, each with those; an empty one stands for the whole flag.
     package func waitingSets(
         ending exceptions: [[Clause]],
         of flag: Flag,
@@ -49,8 +49,9 @@ extension FlagStore {
             id in
             guard let stored = self.changeSets[place.organization, id] else { return nil }
             let parts = stored.parts.filter { $0.object == object }
-            let shares = FlagShares(flag.stating(Array(parts), of: stored.set))
-            let ended = exceptions.filter { !shares.excepts($0) }
+            let result = flag.stating(Array(parts), of: stored.set)
+            let shares = FlagShares(result)
+            let ended = exceptions.filter { $0.isEmpty ? result.isServing : !shares.excepts($0) }
             return ended.isEmpty ? nil : (stored.set, ended)
         }
     }

@@ -87,8 +87,8 @@ extension Phrase {
         es: "{0} cambió {1} ({3}) en la revisión {2}"
     )
     static let beyondMergeLimit = Phrase(
-        en: "{0}, and one change cannot be merged into so many waiting ones of that size",
-        es: "{0}, y un cambio no se puede combinar con tantos cambios pendientes de ese tamaño"
+        en: "{0} (one change cannot be merged into so many waiting ones of that size)",
+        es: "{0} (un cambio no se puede combinar con tantos cambios pendientes de ese tamaño)"
     )
     static let earlierSetEnded = Phrase(
         en: "it was reviewed with the results of change set {0}, which does not run",

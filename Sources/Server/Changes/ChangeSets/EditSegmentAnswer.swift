@@ -49,14 +49,15 @@ extension EditSegmentRequest: ChangeSetRequest {
         )
         .filter { seen.insert(Array($0.utf8)).inserted }
         let isNamed = { (entry: String) in seen.contains(Array(entry.utf8)) }
+        let members = Set(segment.included.lazy.map { Array($0.utf8) })
         let before = segment.included.count
         if self.isRemoval || self.isExclusive {
             segment.included.removeAll { isNamed($0) == self.isRemoval }
         }
         let kept = segment.included.count
+        let readmitted = self.isRemoval ? [] : segment.excluded.filter(isNamed)
         if !self.isRemoval {
-            let had = Set(segment.included.lazy.map { Array($0.utf8) })
-            segment.included += ids.filter { !had.contains(Array($0.utf8)) }
+            segment.included += ids.filter { !members.contains(Array($0.utf8)) }
             segment.excluded.removeAll(where: isNamed)
         }
         let changes: [ChangePart]
@@ -66,7 +67,8 @@ extension EditSegmentRequest: ChangeSetRequest {
             throw .invalid(error.phrase)
         }
         var draft = ChangeDraft(changes.map(WriteRequest.init), source: ChangeSet.listSource)
-        let counts = (added: segment.included.count - kept, removed: before - kept)
+        let returning = readmitted.count { members.contains(Array($0.utf8)) }
+        let counts = (added: segment.included.count - kept + returning, removed: before - kept)
         draft.summary = self.summary(
             of: segment,
             isNew: known == nil,
@@ -85,38 +87,64 @@ extension EditSegmentRequest: ChangeSetRequest {
             draft.warnings.append(.companiesAsUsers(self.key, list.heading))
         }
         draft.warnings += list?.warnings ?? []
-        if self.isRemoval {
-            let absent = seen.subtracting((known?.included ?? []).lazy.map { Array($0.utf8) })
-            draft.reminders = self.warnings(aboutSchedulesAdding: absent, to: place, in: present)
+        if !readmitted.isEmpty {
+            draft.warnings.append(
+                .endsExclusion(self.key, readmitted.shortList { TextRules.abridged($0) })
+            )
         }
+        let restated = ids.filter { members.contains(Array($0.utf8)) != self.isRemoval }
+        draft.reminders = self.warnings(aboutSetsChanging: restated, in: place, present)
         return draft
     }
 
-    /// Names the first schedule that will add some of the IDs that the segment does not have yet.
+    /// Names the first schedule and the first proposal that will do the opposite for IDs which this leaves as they are.
     private func warnings(
-        aboutSchedulesAdding ids: Set<[UInt8]>,
-        to place: EnvironmentID,
-        in context: PlanningContext
+        aboutSetsChanging ids: [String],
+        in place: EnvironmentID,
+        _ context: PlanningContext
     ) -> [Revision: Phrase] {
         guard !ids.isEmpty, self.terms.at.isEmpty else { return [:] }
-        for stored in context.store.schedules(of: self.organization) {
-            for case .putSegment(place, let segment) in stored.parts.lazy.map(\.command)
-            where segment.wholeKey == self.key {
-                guard let at = stored.set.at,
-                    let id = segment.included.first(where: { ids.contains(Array($0.utf8)) })
+        let (store, owner) = (context.store, self.organization)
+        let named = Set(ids.lazy.map { Array($0.utf8) })
+        let proposals = store.changeSets(of: owner)
+            .filter { $0.state == .proposed && $0.at == nil && $0.conflict == nil }
+            .reversed().compactMap { store.changeSet($0.id, of: owner) }
+        var warnings: [Revision: Phrase] = [:]
+        for sets in [store.schedules(of: owner), proposals] {
+            for stored in sets {
+                guard let id = self.firstID(among: named, changedBy: stored, in: place, store)
                 else { continue }
-                let (time, set) = (context.scheduledTime(at, of: self.organization), stored.set.id)
-                return [
-                    set: .scheduleAddsID(
-                        set,
-                        TextRules.abridged(id),
-                        time,
-                        Phrase.cancelCommand(set)
-                    )
-                ]
+                let set = stored.set
+                warnings[set.id] = (self.isRemoval ? Phrase.setAddsID : .setRemovesID)(
+                    set.id,
+                    TextRules.abridged(id),
+                    set.at.map { Phrase.atTime(context.scheduledTime($0, of: owner)) }
+                        ?? .afterApproval,
+                    set.at == nil ? Phrase.rejectCommand(set.id, place) : .cancelCommand(set.id)
+                )
+                break
             }
         }
-        return [:]
+        return warnings
+    }
+
+    private func firstID(
+        among ids: Set<[UInt8]>,
+        changedBy stored: StoredChangeSet,
+        in place: EnvironmentID,
+        _ store: FlagStore
+    ) -> String? {
+        // An ID can move to another part of the list.
+        var (old, new): ([String], [String]) = ([], [])
+        for part in stored.parts
+        where part.object.kind == .segment && part.place == place
+            && SegmentDefinition.shownKey(of: part.object.subject) == self.key
+        {
+            old += store.segment(place, part.object.subject)?.definition.included ?? []
+            if case .putSegment(_, let segment) = part.command { new += segment.included }
+        }
+        let lists = [old, new].map { $0.filter { ids.contains(Array($0.utf8)) } }
+        return self.isRemoval ? lists[1].first : Set(lists[0]).subtracting(lists[1]).min()
     }
 
     /// The IDs of its file; `nil` if it has none.

@@ -121,9 +121,10 @@ extension SwitchFlagRequest: ChangeSetRequest {
         if !self.isOn, self.namesUsers {
             draft.warnings += wording.warnings(aboutRowsLostIn: wanted)
             draft.warnings += wording.warnings(aboutPilotsOf: switches, in: wanted)
-            if !self.terms.isLater {
-                draft.reminders = wording.warnings(aboutRepeated: switches, in: present.store)
-            }
+            draft.warnings += wording.warnings(aboutEarlierStopsOf: switches, in: wanted)
+        }
+        if !self.isOn, self.terms.at.isEmpty {
+            draft.reminders = wording.warnings(aboutRepeated: switches, in: present.store)
         }
         if let id = self.users.first(where: { $0.contains(" ") || $0.contains(";") }) {
             draft.warnings.append(.isOneUser(TextRules.quoted(id)))

@@ -8,9 +8,28 @@ internal import Merging
 extension SwitchWording {
     /// Warnings about the waiting sets that end an exception which the flag had already: no merge sees that it was repeated.
     func warnings(aboutRepeated switches: [FlagSwitch], in store: FlagStore) -> [Revision: Phrase] {
-        let repeated = switches.flatMap(\.conditions).filter(FlagShares(self.flag).excepts)
         var warnings: [Revision: Phrase] = [:]
-        for (set, ended) in store.waitingSets(ending: repeated, of: self.flag, in: self.place) {
+        guard !switches.isEmpty else {
+            // The plan names the schedules.
+            for (set, _) in store.waitingSets(
+                ending: self.flag.isServing ? [] : [[]],
+                of: self.flag,
+                in: self.place
+            )
+            where set.at == nil {
+                warnings[set.id] = .turnsOnLater(
+                    set.id,
+                    self.flag.key,
+                    Phrase.rejectCommand(set.id, self.place)
+                )
+            }
+            return warnings
+        }
+        for (set, ended) in store.waitingSets(
+            ending: self.repeated(by: switches),
+            of: self.flag,
+            in: self.place
+        ) {
             warnings[set.id] = .endsExceptionLater(
                 set.id,
                 self.list(ended.map(RecipientRow.init(excepting:))),
@@ -19,6 +38,17 @@ extension SwitchWording {
             )
         }
         return warnings
+    }
+
+    /// The warning about the exceptions that it had already, which the sentence about the new ones omits.
+    func warnings(aboutEarlierStopsOf switches: [FlagSwitch], in wanted: Flag) -> [Phrase] {
+        let rows = self.repeated(by: switches).map(RecipientRow.init(excepting:))
+        return rows.isEmpty || wanted == self.flag
+            ? [] : [.wasOffAlready(wanted.key, self.list(rows))]
+    }
+
+    private func repeated(by switches: [FlagSwitch]) -> [[Clause]] {
+        switches.flatMap(\.conditions).filter(FlagShares(self.flag).excepts)
     }
 
     /// The warnings about the overrides and named rules that an exception replaces, because its removal does not bring them back.

@@ -48,9 +48,19 @@ extension Phrase {
         es:
             "estas direcciones se comparan con el ID del usuario; si los contextos las tienen en 'email', deshaz esto y usa ese atributo (--attribute email)"
     )
-    static let scheduleAddsID = Phrase(
-        en: "change set {0} will still add {1} at {2}; to stop it: {3}",
-        es: "el conjunto de cambios {0} aún agregará {1} el {2}; para detenerlo: {3}"
+    static let setAddsID = Phrase(
+        en: "change set {0} will still add {1} {2}; to stop it: {3}",
+        es: "el conjunto de cambios {0} aún agregará {1} {2}; para detenerlo: {3}"
+    )
+    static let setRemovesID = Phrase(
+        en: "change set {0} will still remove {1} {2}; to stop it: {3}",
+        es: "el conjunto de cambios {0} aún quitará {1} {2}; para detenerlo: {3}"
+    )
+    static let atTime = Phrase(en: "at {0}", es: "el {0}")
+    static let afterApproval = Phrase(en: "once it is approved", es: "cuando se apruebe")
+    static let endsExclusion = Phrase(
+        en: "this ends the exclusion from segment {0} for {1}",
+        es: "esto termina la exclusión del segmento {0} para {1}"
     )
     static let rulesStillInclude = Phrase(
         en:

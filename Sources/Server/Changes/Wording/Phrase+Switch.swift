@@ -164,6 +164,17 @@ extension Phrase {
         en: "change set {0} will still end the exception for {1}; to stop it: {2}",
         es: "el conjunto de cambios {0} aún terminará la excepción para {1}; para detenerlo: {2}"
     )
+    static let turnsOnLater = Phrase(
+        en: "change set {0} will still turn flag {1} on once it is approved; to stop it: {2}",
+        es:
+            "el conjunto de cambios {0} aún encenderá el flag {1} cuando se apruebe; para detenerlo: {2}"
+    )
+    static let wasOffAlready = Phrase(
+        en:
+            "flag {0} was off already for {1}: an undo of that earlier change ends it, despite this one",
+        es:
+            "el flag {0} ya estaba apagado para {1}: deshacer ese cambio anterior lo enciende, a pesar de este"
+    )
     static let rejectCommand = Phrase(
         en: "bandera proposal reject {0} -e {1}",
         es: "bandera proposal reject {0} -e {1}"
