@@ -60,18 +60,21 @@ struct SourceAudienceTests {
         #expect(served == [plans.isEmpty, true, false])
     }
 
-    @Test func theLimitsOfAReleaseFollowANewOffVariation() throws {
+    @Test(arguments: [
+        ("release start pay --steps 60%:1h,100%", ""), ("flag rollout pay 60", "--source git"),
+    ])
+    func theLimitsThatStayFollowANewOffVariation(command: String, options: String) throws {
         let apply = { (off: String) in
             let variations =
                 "[{name: new, value: new}, {name: old, value: old}, {name: safe, value: safe}]"
             let flag =
                 "key: pay, enabled: true, status: active, target_plans: [A], off_variation: \(off)"
             let file = "ignore: [state]\nflags: [{\(flag), variations: \(variations)}]"
-            return try self.admin.command("apply -f - -o json", input: file).json
+            return try self.admin.command("apply -f - \(options) -o json", input: file).json
         }
         _ = try apply("old")
         try self.run("rollout pay 50", "on pay --if os=ios")
-        try self.admin.run("release start pay --steps 60%:1h,100%")
+        try self.admin.run(command)
         _ = try apply("safe")
         #expect(try self.admin.run("evaluate pay --user u --plan B")["value"] == "safe")
         #expect(try apply("safe")["state"] == "unchanged")

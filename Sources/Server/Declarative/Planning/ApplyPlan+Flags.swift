@@ -38,7 +38,9 @@ extension ApplyPlan {
         let staying = item.ignored.union(item.kept)
         let grouped = self.groups(of: known, servingSidesOf: wanted, except: staying)
         let keepsGroups = staying.contains(.rollout) && wanted.keepGroups(of: grouped)
-        let drift = item.kept.isEmpty ? present : item.drift(in: known)
+        var carried = known
+        carried.targeting = grouped.targeting
+        let drift = item.kept.isEmpty ? present : item.drift(in: carried)
         for field in staying.inOrder { wanted.take(field, from: drift) }
         // An audience that the kept rules store already would limit all of them.
         if staying.contains(.rules), known.hasMovedAudience,
