@@ -27,9 +27,8 @@ extension Undoing {
             let later = members
             members.merge(row.before.fields) { $1 }
             guard row.sourceName == sent.source else { return true }
-            let grants = { (members: [String: Value]) in (try? Flag(members: members))?.grants ?? []
-            }
-            search.take(from: row.before == .null ? [] : grants(members), to: grants(later))
+            let grants = [members, later].map { (try? Flag(members: $0))?.grants ?? [] }
+            search.take(from: row.before == .null ? [] : grants[0], to: grants[1])
             return !search.open.isEmpty
         }
         guard !search.found.isEmpty else { return wanted }

@@ -129,9 +129,10 @@ extension StopSearch {
     /// No order puts a stop before a lock, so the place of a new one that would pass a stop stays as it is.
     fileprivate func removeNewLocks(from flag: inout FlagDefinition) {
         let (stated, known) = (Flag(unstored: flag), Set(self.present.targeting.overrides))
+        lazy var stops = StopIndex(self)
         flag.targeting.overrides = flag.targeting.overrides.compactMap { lock in
             guard lock.isLocked, stated.isOn(lock.variation), !known.contains(lock),
-                self.revision(against: lock) != nil
+                stops.revision(against: lock) != nil
             else { return lock }
             return known.first { $0.level == lock.level && $0.subject == lock.subject }
         }
@@ -144,9 +145,10 @@ extension StopSearch {
     ) -> [String: DriftCause] {
         let kept = Set(Flag(unstored: result).allOverrides)
         var causes: [String: DriftCause] = [:]
+        lazy var stops = StopIndex(self)
         for lost in stated.allOverrides where stated.isOn(lost.variation) && !kept.contains(lost) {
             causes[ObjectFields.name(lost.level, lost.subject)] =
-                self.revision(against: lost).map(DriftCause.turnedOff)
+                stops.revision(against: lost).map(DriftCause.turnedOff)
         }
         return causes
     }

@@ -62,15 +62,9 @@ extension Flag {
         return stops
     }
 
-    /// The users of one of its stops.
-    func condition(of stop: FlagStop) -> [Clause] {
-        switch stop {
-        case .disabled, .paused: []
-        case .override(let level, let subject): [Clause](listing: subject, of: level.attribute)
-        case .id(let id, let field): [Clause](listing: id, of: field)
-        case .group(let key), .rule(_, let key):
-            FlagGroups(self).ownRules.first { $0.clauses.key == key }?.clauses ?? []
-        }
+    /// The conditions of its own rules, by the keys that their stops have.
+    var ruleConditions: [Set<Clause.Key>: [Clause]] {
+        Dictionary(FlagGroups(self).ownRules.map { ($0.clauses.key, $0.clauses) }) { $1 }
     }
 
     /// The flag without some stops of its targets and rules.

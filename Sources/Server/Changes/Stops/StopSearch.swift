@@ -69,14 +69,6 @@ struct StopSearch: Sendable {
         }
     }
 
-    /// The last revision that made one of the found stops for some users of an override; `nil` if none did.
-    func revision(against override: Override) -> Revision? {
-        let users = [Clause](listing: override.subject, of: override.level.attribute)
-        return self.found.filter { stop, _ in
-            !stop.isState && !self.present.condition(of: stop).excludes(users)
-        }.values.map(\.revision).max()
-    }
-
     /// Takes the next older row of the flag.
     mutating func take(_ row: ObjectRow) {
         let whole = self.change?.joined(with: row)
@@ -98,9 +90,12 @@ struct StopSearch: Sendable {
         // The archive and a rollback have their own ways back.
         let isChosen = ![.archive, .rollback, .emergencyRollback].contains(row.action)
         for (stop, name) in self.open where earlier[stop] == nil {
-            // Whoever narrows a named rule turns nobody off.
-            let wider = stop.name.flatMap { name in earlier.keys.first { $0.name == name } }
-            if let wider, self.present.condition(of: stop).implies(flag.condition(of: wider)) {
+            // A narrower version of a named rule turns nobody off.
+            if case .rule(let name, let key) = stop,
+                let old = flag.targeting.rules.first(where: { $0.id == name }),
+                earlier[.rule(name: name, old.clauses.key)] != nil,
+                self.present.ruleConditions[key]?.implies(old.clauses) == true
+            {
                 continue
             }
             self.open[stop] = nil

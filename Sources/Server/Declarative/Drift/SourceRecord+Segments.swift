@@ -21,6 +21,7 @@ extension SourceRecord {
             let present = Set(ListDigest(of: live.lists[name] ?? []).entries.map(\.key))
             return !self.versions(of: name).contains { Set($0.entries.map(\.key)) == present }
         }
-        return isEdited && !files.lazy.map(ids).contains(ids(live))
+        let counts = { (fields: ObjectFields) in Self.idLists.map { fields.lists[$0]?.count } }
+        return isEdited && !files.contains { counts($0) == counts(live) && ids($0) == ids(live) }
     }
 }
