@@ -36,8 +36,13 @@ package struct SentElements: Sendable {
         switch element {
         case .rule(let rule): return hasRule(rule)
         case .target(let list):
-            return self.contains(list.document, in: Flag.Field.targets.rawValue)
-                || Rule.moving(list, from: .targets).allSatisfy(hasRule)
+            // A file can name the attribute of users, or leave it out.
+            var named = list
+            named.attribute = list.field
+            return [list, named].contains {
+                self.contains($0.document, in: Flag.Field.targets.rawValue)
+                    || Rule.moving($0, from: .targets).allSatisfy(hasRule)
+            }
         case .override(let list):
             let override = list.override(for: list.values[0])
             return override.map(self.record.has) == true
