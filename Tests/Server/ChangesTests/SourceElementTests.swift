@@ -59,6 +59,32 @@ struct SourceElementTests {
         #expect(try edit()["state"] == "unchanged")
     }
 
+    @Test(arguments: ["", "attribute: targetingKey, "])
+    func anUndoRestoresATesterThatTheFilesHave(attribute: String) throws {
+        let flag = "key: pay, enabled: true, status: active, rollout_percentage: 0"
+        let file =
+            "flags: [{\(flag), targets: [{\(attribute)variation: 'on', values: [qa1, qa2]}]}]"
+        try self.git.command("apply -f - --source git", input: file)
+        try self.admin.run("flag update pay --target on=qa1")
+        try self.admin.run("undo pay --yes")
+        #expect(try self.served("qa2") == [true])
+    }
+
+    @Test func aGroupKeepsItsPlaceWhileTheFlagIsRolledBack() throws {
+        func commit(_ plans: String) throws {
+            let flag = "key: pay, enabled: true, status: active, rollout_percentage: 50"
+            let file = "flags: [{\(flag), target_plans: [\(plans)]}]\nignore: [state]"
+            try self.git.command("apply -f - --source git --yes", input: file)
+        }
+        try commit("A, B")
+        try self.admin.run("flag on pay 50% --company bank --only")
+        try self.admin.run("flag on pay 50% --plan A,B")
+        try self.admin.run("flag emergency-rollback pay")
+        try commit("A, C")
+        try self.admin.run("flag on pay 100% --after-rollback --yes")
+        #expect(try self.served("u --plan A", "u --plan B", "u --plan C") == [true, false, true])
+    }
+
     @Test(arguments: ["--plan A", "--if os=ios", "20% --region MX"], ["", "--source git"])
     func aPlanOfTheFilesArrivesBesideASecondGroup(group: String, source: String) throws {
         func commit(_ plans: String, _ options: String = "") throws {

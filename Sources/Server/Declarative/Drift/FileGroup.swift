@@ -164,8 +164,10 @@ struct FileGroup {
         {
             (groups.main, groups.others[index]) = (groups.others[index], groups.main)
         }
+        // A group that waits at 0 %, as after a rollback, only gets other users.
+        let paused = self.groups.others + (self.isSecondary && self.share == .none ? [new] : [])
         groups.others.removeAll { [main = groups.main] in
-            $0.share == .none && (!self.groups.others.contains($0) || $0 == new)
+            $0.share == .none && (!paused.contains($0) || $0 == new && self.share > .none)
                 || $0.condition.isSame(as: main.condition) && $0.share <= main.share
         }
         // Others can have made this edit already.
