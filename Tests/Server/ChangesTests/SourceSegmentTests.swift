@@ -76,6 +76,18 @@ struct SourceSegmentTests {
         #expect(try self.served("u1", "a", "b") == [true, false, true])
     }
 
+    @Test func anExportBesideTheFirstFilesRemovesNoID() throws {
+        try self.admin.run("flag create pay")
+        let export = try self.admin.output("export")
+        try self.admin.run("segment add pilots ana")
+        let path = try self.admin.cluster.write(export, to: "flags.yaml")
+        try self.admin.command(
+            "apply -f \(path) -f - --source git",
+            input: "segments: [{key: pilots, included: [eva]}]"
+        )
+        #expect(try self.admin.run("segment get pilots")["included"].array.count == 2)
+    }
+
     @Test func anEditedExportRemovesAnIDAsTheFirstFiles() throws {
         try self.admin.run("segment add pilots ana bob")
         let export = try self.admin.output("export").replacing("ana", with: "eva")

@@ -20,7 +20,7 @@ package struct SourceMerge: Sendable {
     package private(set) var merged: [ChangedObject: Value] = [:]
     private let request: ApplyRequest
     private let current: CurrentState
-    private let hasExports: Bool
+    private let exportedSegments: Set<ChangedObject>
     /// The schedules that run before the files.
     private let anticipated: Set<Revision>
     /// The resources of all sources' records, by the name of the record.
@@ -48,7 +48,7 @@ package struct SourceMerge: Sendable {
         isOwed: IsOwed
     ) {
         self.request = plan.request
-        (self.current, self.hasExports) = (plan.current, plan.hasExports)
+        (self.current, self.exportedSegments) = (plan.current, plan.exportedSegments)
         self.anticipated = Set(anticipated.map(\.set.id))
         self.resources = records.resources
         self.stored = self.resources.compactMapValues(SourceRecord.init)
@@ -220,13 +220,13 @@ package struct SourceMerge: Sendable {
         self.stored[name].flatMap { $0.source == self.request.sourceName ? $0 : nil }
     }
 
-    /// The base of a segment that no source has sent, unless the files are an export, whose author saw its IDs.
+    /// The base of a segment that no source has sent, unless its file is an export, whose author saw its IDs.
     private func adoption(
         of object: ChangedObject,
         in file: ObjectFields,
         _ change: ObjectChange?
     ) -> SourceRecord? {
-        guard object.kind == .segment, let change, !self.hasExports,
+        guard object.kind == .segment, let change, !self.exportedSegments.contains(object),
             self.stored[SourceRecord.name(of: object)] == nil
         else { return nil }
         return SourceRecord(

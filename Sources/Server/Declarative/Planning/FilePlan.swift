@@ -201,6 +201,12 @@ package struct FilePlan: Sendable {
     /// Whether any of the files is an export.
     package var hasExports: Bool { self.files.parts.contains { $0.state.exported != nil } }
 
+    /// The segments of those files.
+    var exportedSegments: Set<ChangedObject> {
+        let exports = self.files.parts.filter { $0.state.exported != nil }
+        return Set(exports.flatMap { $0.state.segments.map(\.object) })
+    }
+
     /// The searches for changes of others that the steps would undo, and that an export does not have.
     ///
     /// `cluster` is the name of the cluster, or `nil` if the caller cannot read it. `merged` are the objects that a named
