@@ -446,7 +446,7 @@ let testFolders: KeyValuePairs<String, [Target]> = [
         tests("BackupsTests", "Backups BanderaChecksum BanderaValues"),
         tests(
             "DeclarativeTests",
-            "CLI ClusterTestKit Declarative Flags LocalCluster VirtualCluster"
+            "BanderaClientProtocol CLI ClusterTestKit Declarative Flags LocalCluster VirtualCluster"
         ),
         tests(
             "ImportingTests",

@@ -76,14 +76,9 @@ extension ClusterSession {
             )
             request.terms.at = plan.request.terms.at
             request.terms.isDryRun = true
-            var rest = plan.differences(of: owner, in: cluster)[...]
-            while !rest.isEmpty {
-                var room = FileLimits.node.bytes / 8
-                request.differences = []
-                while room > 0, let change = rest.popFirst() {
-                    request.differences.append(change)
-                    room -= change.before.json.utf8.count + change.after.json.utf8.count
-                }
+            let differences = plan.differences(of: owner, in: cluster)
+            for batch in differences.batches(of: FileLimits.node.bytes / 8) {
+                request.differences = batch
                 var answer: ChangeResponse?
                 do throws(BanderaError) { answer = try await self.client.call(request) } catch {
                     guard error.reason == .formatLevel else { throw error }
