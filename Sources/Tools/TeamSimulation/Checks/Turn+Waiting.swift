@@ -1,3 +1,4 @@
+internal import Advice
 internal import FlagStore
 internal import Flags
 
@@ -49,7 +50,7 @@ extension Turn {
             guard ran[0].request.call.isProposal, let flag = self.after.flag(id) else { continue }
             // The end of an exception gives its users the share that all others had.
             let hadShare = self.before.flag(id).map {
-                $0.isServing && $0.audience.isEverybody && $0.targeting.rules.isEmpty
+                $0.isServing && $0.audience.isEverybody && $0.targeting.rules.allSatisfy(\.isNamed)
                     && $0.rollout >= flag.rollout
             }
             self.expect(
