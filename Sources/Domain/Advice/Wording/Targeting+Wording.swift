@@ -74,9 +74,12 @@ extension Array {
     static var shortListMax: Int { 10 }
 
     /// The texts of the first ten elements, and the count if there are more.
-    package func shortList(_ text: (Element) -> String) -> String {
+    ///
+    /// - Parameter isCut: whether these are only the first of a longer list.
+    package func shortList(isCut: Bool = false, _ text: (Element) -> String) -> String {
         let shown = self.prefix(Self.shortListMax).map(text).joined(separator: ", ")
-        return self.count > Self.shortListMax ? "\(shown)… (\(self.count))" : shown
+        guard self.count > Self.shortListMax else { return shown }
+        return "\(shown)… (\(self.count)\(isCut ? "+" : ""))"
     }
 }
 

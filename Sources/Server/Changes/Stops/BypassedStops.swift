@@ -45,7 +45,7 @@ struct BypassedStops {
                 else { continue }
                 let more = passed.count > 1 ? " and \(passed.count - 1) more" : ""
                 let (edit, keeping, ending) =
-                    list == SegmentStopSearch.excluded
+                    list == ObjectFields.excluded
                     ? ("excluded from", "exclude it from", "remove it from 'excluded' of")
                     : ("put in", "copy it into", "take it out of")
                 return .conflict(
@@ -78,7 +78,7 @@ struct BypassedStops {
                 let kept = Set(segments.flatMap { SegmentStopSearch.list(name, of: $0.document) })
                 return entries.filter { !kept.contains($0) }
             }
-            if name == SegmentStopSearch.excluded {
+            if name == ObjectFields.excluded {
                 // An exclusion keeps nobody from a flag that no other segment gives in its place.
                 guard before.giving.contains(key), !after.giving.contains(key),
                     case let successors = after.giving.compactMap(changed), !successors.isEmpty

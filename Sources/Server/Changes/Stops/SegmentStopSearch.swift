@@ -5,8 +5,6 @@ internal import Ledger
 
 /// Finds who added the IDs and rules of a stored segment that keep a flag from somebody, and that another version lacks.
 struct SegmentStopSearch: Sendable {
-    static let excluded = "excluded"
-
     /// The segment, of which the stored one can be a part.
     let whole: ChangedObject
     /// Whether only flags in the archive use it afterwards.
@@ -32,7 +30,7 @@ struct SegmentStopSearch: Sendable {
     ) {
         guard let present = store.segment(place, key)?.definition else { return nil }
         let document = present.joined(with: []).document
-        for name in [Self.excluded, "included", "rules"] {
+        for name in [ObjectFields.excluded, ObjectFields.included, "rules"] {
             let lacking = Set(Self.list(name, of: document)).subtracting(
                 Self.list(name, of: version)
             )
@@ -46,7 +44,7 @@ struct SegmentStopSearch: Sendable {
             store.segment(place, $0)?.definition
         }
         if !reach.stopping.contains(whole) {
-            self.open = self.open.filter { $0.key == Self.excluded }
+            self.open = self.open.filter { $0.key == ObjectFields.excluded }
         }
         guard !self.open.isEmpty else { return nil }
         self.whole = ChangedObject(.segment, whole, in: place.environment)

@@ -89,12 +89,13 @@ struct StopSearch: Sendable {
         let earlier = flag.stops
         // The archive and a rollback have their own ways back.
         let isChosen = ![.archive, .rollback, .emergencyRollback].contains(row.action)
+        lazy var conditions = self.present.ruleConditions
         for (stop, name) in self.open where earlier[stop] == nil {
             // A narrower version of a named rule turns nobody off.
             if case .rule(let name, let key) = stop,
                 let old = flag.targeting.rules.first(where: { $0.id == name }),
                 earlier[.rule(name: name, old.clauses.key)] != nil,
-                self.present.ruleConditions[key]?.implies(old.clauses) == true
+                conditions[key]?.implies(old.clauses) == true
             {
                 continue
             }

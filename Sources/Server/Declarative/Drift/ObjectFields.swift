@@ -9,6 +9,8 @@ package struct ObjectFields: Sendable {
     package static let existence = ""
     /// The name of a segment's list of IDs.
     package static let included = "included"
+    /// The name of its list of exclusions.
+    package static let excluded = "excluded"
     private static let flagLists = FlagMerge.fields.inOrder
         .filter { $0 != .rollout && $0 != .overrides }.map(\.rawValue)
     private static let overridePrefix = "\(Flag.Field.overrides.rawValue)/"
@@ -80,7 +82,7 @@ package struct ObjectFields: Sendable {
     static func listNames(of kind: ChangedObject.Kind) -> [String] {
         switch kind {
         case .flag: Self.flagLists
-        case .segment: [Self.included, "excluded", Flag.Field.rules.rawValue]
+        case .segment: [Self.included, Self.excluded, Flag.Field.rules.rawValue]
         default: []
         }
     }

@@ -2,7 +2,7 @@ internal import Flags
 
 /// People fill the segments that files declare, so a source removes only the IDs that it has sent.
 extension SourceRecord {
-    private static let idLists = [ObjectFields.included, "excluded"]
+    private static let idLists = [ObjectFields.included, ObjectFields.excluded]
 
     /// The record that the first files of a segment follow: they replace all but its IDs; `nil` if those are of another attribute.
     init?(source: String, adopting live: ObjectFields, for file: ObjectFields) {

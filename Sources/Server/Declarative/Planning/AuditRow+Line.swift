@@ -48,11 +48,10 @@ extension DocumentDiff.Entry {
             guard entries.count > Self.listedMax else {
                 return FileTexts.printable(entries.map { sign + $0 }.joined(separator: ", "))
             }
-            let text = FileTexts.printable(entries.shortList { sign + $0 })
             // An answer has only the first IDs of a long list.
             let isCut =
                 self.list == ObjectFields.included && entries.count == FileLimits.idsListedMax
-            return isCut ? text.dropLast() + "+)" : text
+            return FileTexts.printable(entries.shortList(isCut: isCut) { sign + $0 })
         }.joined(separator: ", ")
     }
 
