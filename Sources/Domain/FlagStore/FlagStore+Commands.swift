@@ -107,6 +107,8 @@ extension FlagStore {
                 setting: set,
                 stamp
             )
+        // A set of its own is resolved before it runs.
+        case .patchSegment: throw Refusal(code: .invalid, message: .notInChangeSet("patch segment"))
         case .changeResources(let change): try self.change(change, stamp)
         case .stageChanges(let portion): try self.stage(portion, stamp)
         case .submitChanges: preconditionFailure("a change set asks for its approvals itself")

@@ -73,7 +73,8 @@ extension FlagStore {
                 of: segment.rules,
                 listing: segment.included.count + segment.excluded.count
             )
-        default: return work
+        default:
+            return work + self.storedCount(byPatch: [ChangePart(command)]) * Self.workPerListedValue
         }
         guard command.hasPatterns else { return work }
         return work + command.patternWork(besides: self.patterns(changedBy: command))

@@ -58,6 +58,16 @@ extension Chance {
                 TenancyCommand.Kind.deleteFlag(environment, key), .removeEnvironment(environment),
                 .removeOrganization(self.string()), .erasePerson(self.string(), self.string()),
                 .signOutMember(self.string(), self.string()),
+                .patchSegment(
+                    SegmentPatch(
+                        environment: environment,
+                        key: self.string(),
+                        attribute: self.string(),
+                        added: [self.string()],
+                        removed: [self.string()],
+                        readmitted: [self.string()]
+                    )
+                ),
                 .decideProposal(environment, self.revision(), isApproved: self.flip()),
             ].map { .tenancy(TenancyCommand(kind: $0)) }
     }

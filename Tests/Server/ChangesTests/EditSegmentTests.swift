@@ -171,7 +171,7 @@ struct EditSegmentTests {
 
     @Test func aProposalBeyondTheLimitOfMergesIsToldSo() throws {
         try self.add(12_000)
-        for id in 1...6 { try self.admin.run("segment add beta new\(id) --propose") }
+        for id in 1...6 { try self.admin.run("segment put beta --name B --propose --at \(id)h") }
         let warnings = try self.admin.command("segment add beta ana").error
         #expect(warnings.contains("so many waiting ones"), "\(warnings)")
     }

@@ -61,13 +61,6 @@ struct ListSizeTests {
     private func compare(_ script: [(command: String, change: Int)]) throws {
         var copies = try [0, Self.edge, Self.edge + 100].map(Copy.init)
         for (index, step) in script.enumerated() {
-            // One log entry can merge three of the longest undivided lists; further changes conflict.
-            let waiting = try copies[0].author.cluster.store().changeSets(of: "acme").count(
-                where: \.isWaiting
-            )
-            if waiting >= 3, ["--at", "--propose"].contains(where: step.command.contains) {
-                continue
-            }
             let results = try copies.indices.map {
                 try copies[$0].result(of: step.command, change: step.change)
             }

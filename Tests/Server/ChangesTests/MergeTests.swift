@@ -156,13 +156,11 @@ struct MergeTests {
         #expect(try self.served(["--user u1", "--company a"]) == [true, true])
     }
 
-    @Test func anAdditionThatConflictsWithAnEarlierScheduleBringsNoIDBack() throws {
-        let id = try self.admin.run("segment add beta u2 --at 2h")["id"]
-        let warnings = try self.admin.command("segment add beta u2 --only --at 1h --yes").error
-        #expect(warnings.contains("this stops change set \(id)"))
+    @Test func anAdditionBringsNoIDBackThatAnEarlierScheduleRemoves() throws {
+        try self.run("segment add beta u2 u3 --at 2h", "segment add beta u2 --only --at 1h --yes")
         self.admin.cluster.skip(.seconds(2 * 3_601))
         try self.admin.cluster.settle()
-        #expect(try self.served(["--user u1", "--user u2"]) == [false, true])
+        #expect(try self.served(["--user u1", "--user u2", "--user u3"]) == [false, true, true])
     }
 
     @Test func aCancelledEditOfAListDoesNotComeWithALaterOne() throws {
@@ -171,9 +169,9 @@ struct MergeTests {
             try self.admin.command("segment add beta u3 --at 2h").error.contains("replaces")
                 == false
         )
-        #expect(try self.admin.command("schedule cancel \(id)").error.contains("this stops"))
+        try self.run("schedule cancel \(id)")
         self.admin.cluster.skip(.seconds(2 * 3_601))
-        #expect(try self.served(["--user u2"]) == [false])
+        #expect(try self.served(["--user u2", "--user u3"]) == [false, true])
     }
 
     @Test func theRemovalOfAnIDNamesTheScheduleThatAddsIt() throws {
@@ -211,7 +209,7 @@ struct MergeTests {
         ["flag on pay --company a", "flag off pay"],
         ["flag on pay --company a --only", "flag on pay --company b"],
         ["flag on pay --company a", "flag emergency-rollback pay --reason x"],
-        ["segment remove beta u1", "segment remove beta u1"],
+        ["segment add beta u2", "segment put beta --exclude u2"],
     ])
     func editsOfOneElementConflict(edits: [String]) throws {
         try self.run("\(edits[0]) --at 1h", edits[1])

@@ -55,7 +55,12 @@ extension FlagStore {
         let freed = change.endedObstacles.sorted { $0.key < $1.key }.map {
             Phrase.unblocks(name($0, $1))
         }
-        return blocked + freed + self.overlapWarnings(about: change, in: organization, show: show)
+        // `overlapWarnings` has those about sets, which a conflict can replace.
+        let reminders = change.reminders.filter {
+            change.obstacles[$0.key] == nil && self.changeSet($0.key, of: organization) == nil
+        }
+        return blocked + freed + reminders.sorted { $0.key < $1.key }.map(\.value)
+            + self.overlapWarnings(about: change, in: organization, show: show)
     }
 
     private func overlapWarnings(
@@ -79,8 +84,10 @@ extension FlagStore {
             let set = stored.set
             var name: Phrase { stored.set.name(show: show) }
             if let mine = change.at, let theirs = set.at {
+                if let reminder = change.reminders[id] { return reminder }
                 let isCarried =
-                    mine < theirs && !set.source.isEmpty && !unmerged.contains(id)
+                    mine < theirs && !set.source.isEmpty
+                    && (stored.isSegmentPatch || !unmerged.contains(id))
                     && self.cluster.format >= FormatLevel.fifth
                 if mine < theirs, !isCarried,
                     let conflict = self.conflict(of: stored, withUnplanned: change.effects)
@@ -121,13 +128,14 @@ extension FlagStore {
             }
             guard change.at != nil || change.proposer != nil else {
                 let message: Phrase = set.at == nil ? .outdatesProposal : .stopsSchedule
-                return conflict.namingLimit(in: message(name, conflict.object))
+                return conflict.namingCause(in: message(name, conflict.object))
             }
             // A repeated proposal is the same one.
             let isRepeated =
                 set.author == change.proposer
                 && Set(stored.parts.map(\.command)).isSubset(of: change.parts.map(\.command))
-            return isRepeated ? nil : .onlyOneIsApplied(name, conflict.object)
+            let warning = Phrase.onlyOneIsApplied(name, conflict.object)
+            return isRepeated ? nil : conflict.namingCause(in: warning)
         }
     }
 

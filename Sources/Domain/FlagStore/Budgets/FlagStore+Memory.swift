@@ -90,6 +90,8 @@ extension FlagStore {
         case .deleteFlag(let environment, let key): -(self.flag(environment, key)?.weight ?? 0)
         case .changeOverrides(let environment, let key, _, let set):
             self.bytes(addedBy: set, to: key, in: environment, &isSpare)
+        case .patchSegment(let patch):
+            SegmentDefinition(key: patch.key, included: patch.added).weight
         case .startExperiment(_, _, let plan): Weights.record + plan.packedWeight
         case .changeGuardrails(_, _, let guardrails, _): guardrails.packedWeight
         case .putCodeScan(let scan):

@@ -16,6 +16,15 @@ package struct StoredChangeSet: Hashable, Sendable {
     /// All parts, in order.
     package var parts: FlattenSequence<[[ChangePart]]> { self.portions.joined() }
 
+    /// The set with other parts, and their counts.
+    func with(portions: [[ChangePart]]) -> StoredChangeSet {
+        var stored = StoredChangeSet(self.set, portions: portions)
+        (stored.set.counts, stored.set.listCounts) = ([], [])
+        stored.set.countLists(in: portions.joined())
+        for portion in portions { stored.set.summarize(portion) }
+        return stored
+    }
+
     mutating func append(_ parts: [ChangePart]) {
         self.portions.append([])
         self.replacePortion(at: self.portions.count - 1, with: parts)

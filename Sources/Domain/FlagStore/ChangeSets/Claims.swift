@@ -49,6 +49,7 @@ package struct Claims: Sendable {
             case .putSegment(let place, let segment):
                 guard case let key = segment.wholeKey, key != segment.key else { break }
                 self.wholes[part.object] = ChangedObject(.segment, key, in: place.environment)
+            case _ where part.command.segmentPatch != nil: claim.isEdit = true
             case .archiveFlag:
                 claim.stated = claim.stated.union(Flag.evaluatedFields)
                 claim.endsOff = true
@@ -205,11 +206,13 @@ extension ChangeConflict {
     }
 
     /// The change in words, such as `ana changed rollout_percentage of flag x at revision 12`.
-    package var phrase: Phrase { self.namingLimit(in: self.change) }
+    package var phrase: Phrase { self.namingCause(in: self.change) }
 
-    /// A sentence about it, with the limit of merges if that is its cause.
-    package func namingLimit(in sentence: Phrase) -> Phrase {
-        self.isBeyondMergeLimit ? .beyondMergeLimit(sentence) : sentence
+    /// A sentence about it, with the ID or the limit of merges if that is its cause.
+    package func namingCause(in sentence: Phrase) -> Phrase {
+        if self.isBeyondMergeLimit { return .beyondMergeLimit(sentence) }
+        return self.entry.isEmpty
+            ? sentence : .oppositeEdits(sentence, TextRules.abridged(self.entry))
     }
 
     private var change: Phrase {

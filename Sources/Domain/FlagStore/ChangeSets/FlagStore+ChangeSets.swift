@@ -35,21 +35,29 @@ extension FlagStore {
     ) -> Int {
         guard case .tenancy(let command) = command else { return 0 }
         let count: Int?
+        // The list can be divided, or become so, by the time of the entry.
+        let patchCount = SegmentDefinition.partCount + 1
+        let own = { (stored: StoredChangeSet?, state: ChangeSet.State) -> Int? in
+            guard let stored, stored.set.state == state, stored.set.conflict == nil else {
+                return nil
+            }
+            return stored.isSegmentPatch ? patchCount : stored.set.count
+        }
         switch command.kind {
         case .submitChanges(let submission) where submission.at == nil && !isProposal:
-            count = Int(submission.portion.offset) + submission.portion.parts.count
+            let last = submission.portion
+            let isPatch = last.parts.first?.command.segmentPatch != nil
+            count = isPatch ? patchCount : Int(last.offset) + last.parts.count
         case .runChangeSet(let organization, let id):
-            let set = self.changeSets[organization, id]?.set
-            count = set?.state == .scheduled && set?.conflict == nil ? set?.count : nil
+            count = own(self.changeSets[organization, id], .scheduled)
         case .decideProposal(let environment, let id, isApproved: true):
             guard let proposal = self.tenants[environment.organization]?.proposals[id],
                 proposal.proposedBy != actor,
                 proposal.approvals.count(where: { $0.actor != actor }) + 1
                     >= self.approvalsNeeded(for: proposal)
             else { return 0 }
-            let set = self.changeSets[environment.organization, id]?.set
-            count =
-                set?.state == .proposed && set?.at == nil && set?.conflict == nil ? set?.count : nil
+            let stored = self.changeSets[environment.organization, id]
+            count = stored?.set.at == nil ? own(stored, .proposed) : nil
         default: count = nil
         }
         return min(max(count ?? 0, 1), ChangeSetLimits.partsMax) - 1
@@ -79,6 +87,7 @@ extension FlagStore {
         answer: inout Revision
     ) throws(Refusal) -> [Effect] {
         var stored = try self.appending(submission.portion, stamp)
+        try self.checkBase(ofPatch: stored.parts.first)
         (stored.set.source, stored.set.undoes) = (submission.source, submission.undoes)
         (stored.set.reason, stored.set.createdAt) = (stamp.reason, self.time)
         (stored.set.at, answer) = (submission.at, stored.set.id)
@@ -156,6 +165,7 @@ extension FlagStore {
         as author: CommandStamp,
         isApproved: Bool
     ) throws(Refusal) -> [Effect] {
+        let stored = try self.resolved(stored)
         var (set, first) = (stored.set, author)
         guard set.count - 1 <= author.reserved else {
             throw Refusal(
@@ -202,7 +212,7 @@ extension FlagStore {
             set.at.map { !self.schedules(of: set.organization, until: $0).isEmpty } ?? false
         let trial: (run: ChangeSetRun, effects: [Effect])?
         do {
-            trial = try self.trial(of: stored, stamp, checksBases: true)
+            trial = try self.trial(of: self.resolved(stored), stamp, checksBases: true)
         } catch {
             guard followsOthers, ![.stale, .permissionDenied].contains(error.code) else {
                 throw error

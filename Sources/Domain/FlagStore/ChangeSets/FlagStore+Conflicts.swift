@@ -92,8 +92,8 @@ extension FlagStore {
             var isMerged = false
             if let applied, areSchedules {
                 isMerged =
-                    merges && set.lacksResults(of: applied)
-                    && merge.carry(shared, into: &rebased, claims).isEmpty
+                    merges && (set.lacksResults(of: applied) || stored.isSegmentPatch)
+                    && merge.carry(shared, into: &rebased, claims, ofSchedule: true).isEmpty
                 if !isMerged, (applied.createdAt, applied.id) > (set.plannedAt, id),
                     let conflict = self.conflict(of: stored, withUnplanned: effects)
                 {

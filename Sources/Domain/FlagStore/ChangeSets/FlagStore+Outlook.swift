@@ -16,6 +16,11 @@ package struct Outlook: Sendable {
     private var runs:
         [(set: ChangeSet, changes: [ChangedObject: [Alteration]], merge: WaitingMerge)] = []
     private var budget = MergeBudget()
+    /// The IDs that patches have stored again, also those that are left out for it.
+    private var storedIDs = 0
+
+    /// Whether it leaves out edits of lists because they exceed `ChangeSetLimits.outlookIDsMax`.
+    package var isCutShort: Bool { self.storedIDs > ChangeSetLimits.outlookIDsMax }
 
     /// The present state.
     package init(_ present: SharedStore) { (self.origin, self.shared) = (present, present) }
@@ -54,9 +59,12 @@ package struct Outlook: Sendable {
             let object = Claims(of: [first]).object(of: first)
             if self.run(own, of: set) != nil {
                 self.sets.append((set, object))
-            } else {
+            } else if !self.isCutShort {
                 self.warnings.append(.earlierSetNotShown(set.id, object.phrase))
             }
+        }
+        if self.isCutShort {
+            self.warnings.append(.tooManyListEdits(ChangeSetLimits.outlookIDsMax))
         }
     }
 
@@ -95,7 +103,7 @@ package struct Outlook: Sendable {
             let claims = Claims(of: stored.parts).joined
             let changes = claims.objects.keys.flatMap { self.runs[index].changes[$0] ?? [] }
             self.runs[index].merge.budget = self.budget
-            _ = self.runs[index].merge.carry(changes, into: &stored, claims)
+            _ = self.runs[index].merge.carry(changes, into: &stored, claims, ofSchedule: true)
             self.budget = self.runs[index].merge.budget
         }
         return Array(stored.parts)
@@ -110,7 +118,11 @@ package struct Outlook: Sendable {
         else {
             return nil
         }
-        let parts = self.merged(parts, of: set)
+        let cost = self.store.storedCount(byPatch: parts)
+        self.storedIDs += cost
+        guard cost == 0 || !self.isCutShort,
+            let parts = try? self.store.resolved(self.merged(parts, of: set))
+        else { return nil }
         var run = ChangeSetRun(
             parts.count,
             of: set.organization,
@@ -184,7 +196,7 @@ extension FlagStore {
         let whole = joined(own)
         return self.schedules(of: organization).compactMap { later in
             // Plans leave out a set from the moment of its conflict.
-            guard earlier.set.runsBefore(later.set),
+            guard earlier.set.runsBefore(later.set), !later.isSegmentPatch,
                 earlier.set.conflict.map({ later.set.id < $0.revision }) ?? true,
                 let claims = self.changeSets.claims[organization]?[later.set.id],
                 let (object, isShaped) = joined(claims).reliance(on: whole, under: self.rules),

@@ -2,7 +2,7 @@ internal import BanderaReleases
 package import Flags
 internal import Merging
 
-/// A scheduled switch or edit of a list states whole lists, with the results of the schedules on which it was planned.
+/// A scheduled switch states whole lists, with the results of the schedules on which it was planned.
 extension FlagStore {
     /// The conflict of such a set with the effects of an earlier schedule that its plan did not have, unless they are merged.
     package func conflict(
@@ -12,7 +12,7 @@ extension FlagStore {
         guard self.movesGroups else { return nil }
         let changes = effects.compactMap(Alteration.init)
         if let conflict = self.conflict(of: stored, passing: changes) { return conflict }
-        if stored.set.source == ChangeSet.listSource {
+        if stored.isOlderListEdit {
             let lists = Claims(of: stored.parts).joined.objects
             return changes.lazy.map(\.joined).first { lists[$0.object] != nil }?.conflict
         }
@@ -86,7 +86,7 @@ extension FlagStore {
     {
         guard self.movesGroups, earlier.set.wasSubmitted(before: later.set) else { return false }
         if self.shapesShare(earlier, in: later) { return true }
-        guard later.set.source != ChangeSet.listSource else {
+        guard !later.isOlderListEdit else {
             return Claims(of: later.parts).joined.sharedObject(with: claims.joined) != nil
         }
         guard later.set.isSwitch,
@@ -123,6 +123,11 @@ extension FlagStore {
 }
 
 extension StoredChangeSet {
+    /// Whether it is the edit of a list from before format level 5, which states the whole list too.
+    fileprivate var isOlderListEdit: Bool {
+        self.set.source == ChangeSet.listSource && !self.isSegmentPatch
+    }
+
     /// Whether the patches of its only flag do more than set a share or a state.
     fileprivate func changesLists(of flag: Flag?) -> Bool {
         guard let present = flag?.definition else { return false }

@@ -32,15 +32,21 @@ struct MergeBudget: Sendable {
         )
     }
 
+    /// For a patch, whose IDs are only looked up.
+    mutating func spend(on patch: SegmentPatch) -> Bool { self.spend(patch.count / 16, fixed: 1) }
+
+    /// For a patch that is applied to a list with some IDs.
+    mutating func spend(searching count: Int) -> Bool { self.spend(count / 8, fixed: 1) }
+
     /// For a set whose parts are all stored again.
     mutating func spend(on set: ChangeSet) -> Bool { self.spend(set.count + Int(set.bytes / 256)) }
 
-    private mutating func spend(_ units: Int) -> Bool {
-        guard units + Self.fixedUnits <= self.units else {
+    private mutating func spend(_ units: Int, fixed: Int = Self.fixedUnits) -> Bool {
+        guard units + fixed <= self.units else {
             self.refusals += 1
             return false
         }
-        self.units -= units + Self.fixedUnits
+        self.units -= units + fixed
         return true
     }
 }

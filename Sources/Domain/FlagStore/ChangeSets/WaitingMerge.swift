@@ -17,6 +17,8 @@ struct WaitingMerge: Sendable {
     private let store: FlagStore
     /// The segments before and after the change, once a merge has needed them.
     private var segments: [ChangedObject: (before: SegmentVersion, after: SegmentVersion)] = [:]
+    /// The same for the IDs that have joined and left them.
+    private var differences: [ChangedObject: ListDifference] = [:]
     private var steps: [ChangedObject: [Step]] = [:]
     /// The bytes of the organization's unfinished sets, once a merge has needed them.
     private var unfinishedBytes: Int?
@@ -25,24 +27,14 @@ struct WaitingMerge: Sendable {
 
     /// Gives a set the parts that keep both edits, and returns the conflicts that remain.
     ///
-    /// - Parameter changes: those of the objects that the set claims; both have whole segments.
+    /// - Parameters:
+    ///   - changes: those of the objects that the set claims; both have whole segments.
+    ///   - ofSchedule: whether an earlier schedule has made them, whose IDs a patch may take back.
     mutating func carry(
         _ changes: [Alteration],
         into stored: inout StoredChangeSet,
-        _ claims: Claims
-    ) -> [ChangeConflict] {
-        let refusals = self.budget.refusals
-        var conflicts = self.merge(changes, into: &stored, claims)
-        for index in conflicts.indices where !conflicts[index].isRollback {
-            conflicts[index].isBeyondMergeLimit = self.budget.refusals > refusals
-        }
-        return conflicts
-    }
-
-    private mutating func merge(
-        _ changes: [Alteration],
-        into stored: inout StoredChangeSet,
-        _ claims: Claims
+        _ claims: Claims,
+        ofSchedule: Bool = false
     ) -> [ChangeConflict] {
         let changed = Dictionary(grouping: changes, by: \.object)
         guard !changed.isEmpty else { return [] }
@@ -56,6 +48,13 @@ struct WaitingMerge: Sendable {
         for (object, changes) in changed.sorted(by: { $0.value[0].revision < $1.value[0].revision })
         {
             let (set, parts) = (stored.set, own[object] ?? [])
+            if let patch = SegmentPatch(parts) {
+                merged[object] = parts
+                guard !ofSchedule else { continue }
+                conflicts += self.conflicts(of: patch, in: set, with: changes)
+                continue
+            }
+            let refusals = self.budget.refusals
             let found = changes.compactMap { claims.conflict(with: $0, isReviewed: set.isReviewed) }
             // A command without a base states its values, whatever happens until it runs.
             let isEdit = claims.objects[object]?.isEdit == true || !set.source.isEmpty
@@ -66,19 +65,59 @@ struct WaitingMerge: Sendable {
             if let new, self.keepsMeaning(new, of: set, claims.objects[object], after: changes) {
                 merged[object] = new
             } else {
-                conflicts += found.isEmpty ? [changes.conflict] : found
+                conflicts += self.marked(
+                    found.isEmpty ? [changes.conflict] : found,
+                    since: refusals
+                )
             }
         }
         guard conflicts.isEmpty else { return conflicts }
         let rewritten = merged.filter { own[$0] != $1 }
+        let refusals = self.budget.refusals
         guard rewritten.isEmpty || self.rewrite(&stored, with: rewritten, claims) else {
-            return rewritten.keys.compactMap { changed[$0]?.conflict }
+            return self.marked(rewritten.keys.compactMap { changed[$0]?.conflict }, since: refusals)
         }
         for (object, new) in merged where stored.set.at != nil {
             self.steps[object, default: []].append(
                 Step(set: stored.set, old: own[object] ?? [], new: new)
             )
         }
+        return []
+    }
+
+    /// Some conflicts with the limit of merges as their cause, if the budget has had further refusals.
+    private func marked(_ conflicts: [ChangeConflict], since refusals: Int) -> [ChangeConflict] {
+        conflicts.map { found in
+            var conflict = found
+            conflict.isBeyondMergeLimit = !found.isRollback && self.budget.refusals > refusals
+            return conflict
+        }
+    }
+
+    /// The conflict of a patch with changes that remove its segment, or do the opposite for one of its IDs.
+    private mutating func conflicts(
+        of patch: SegmentPatch,
+        in set: ChangeSet,
+        with changes: [Alteration]
+    ) -> [ChangeConflict] {
+        let object = changes[0].object
+        if self.differences[object] == nil {
+            let (before, after) = self.versions(around: changes, in: patch.environment)
+            let keys = Set(changes.map(\.storedSubject))
+            self.differences[object] =
+                before.isDivided && after.isDivided
+                ? ListDifference(from: before.excerpt(of: keys), to: after.excerpt(of: keys))
+                : ListDifference(from: before, to: after)
+        }
+        var conflict = changes.conflict
+        guard self.differences[object]?.root.map(patch.fits) == true else { return [conflict] }
+        conflict.isBeyondMergeLimit = !self.budget.spend(on: patch)
+        guard !conflict.isBeyondMergeLimit else { return [conflict] }
+        if let id = self.differences[object]?.opposite(in: patch) {
+            conflict.entry = id
+            return [conflict]
+        }
+        if set.at != nil { self.differences[object]?.subtract(patch) }
         return []
     }
 
@@ -219,8 +258,12 @@ struct WaitingMerge: Sendable {
         var (base, theirs) = self.versions(around: changes, in: place)
         var edited = parts.map(\.object.subject) + changes.map(\.storedSubject)
         for step in self.steps(before: set, of: object) {
-            (base, theirs) = (base.applying(step.old), theirs.applying(step.new))
-            edited += step.new.map(\.object.subject)
+            let isPatch = step.new.first?.command.segmentPatch != nil
+            guard !isPatch || self.budget.spend(searching: theirs.includedCount),
+                let old = base.resolved(step.old), let new = theirs.resolved(step.new)
+            else { return nil }
+            (base, theirs) = (base.applying(old), theirs.applying(new))
+            edited += (old + new).map(\.object.subject)
         }
         var mine = base.applying(parts)
         // Each ID has one part, so the parts that nobody has edited cost nothing.
@@ -235,19 +278,16 @@ struct WaitingMerge: Sendable {
         guard let own = mine.whole, let other = theirs.whole,
             mine.isDivided
                 || parts.allSatisfy({ $0.object == object || mine[$0.object.subject] == nil }),
-            // IDs are added to a new list as to an empty one.
-            base.whole != nil || set.source == ChangeSet.listSource,
+            let common = base.whole,
             self.budget.spend(on: own.included.count < other.included.count ? other : own)
         else { return nil }
-        let merge = SegmentMerge(
-            mine: own,
-            theirs: other,
-            base: base.whole ?? SegmentDefinition(key: own.key, attribute: own.attribute)
-        )
+        let merge = SegmentMerge(mine: own, theirs: other, base: common)
         let added = merge.merged.included.count - other.included.count
         guard merge.overlap == .none, added <= 0 || count + added <= FlagsLimits.listedEntriesMax,
-            let root = theirs[object.subject]?.definition,
-            let new = try? merge.merged.changes(in: place, isExcerpt: isExcerpt, { theirs[$0] })
+            let root = theirs.root,
+            let new = try? merge.merged.changes(in: place, isExcerpt: isExcerpt, { theirs[$0] }),
+            // An ID that somebody has put into another part would move to one that the excerpt lacks.
+            !isExcerpt || Set(edited + [root.key]).isSuperset(of: new.map(\.object.subject))
         else { return nil }
         return (new.isEmpty ? [.putSegment(place, root)] : new.map(\.command)).map {
             ChangePart($0, basedOn: parts[0].basedOn)
@@ -299,7 +339,7 @@ struct WaitingMerge: Sendable {
                 return keepsPlaces ? Array(rest.prefix(1)) : rest
             }
         }
-        var result = StoredChangeSet(stored.set, portions: portions.filter { !$0.isEmpty })
+        var result = stored.with(portions: portions.filter { !$0.isEmpty })
         let all =
             self.unfinishedBytes
             ?? self.store.changeSets.unfinished(of: stored.set.organization).reduce(0) {
@@ -311,9 +351,6 @@ struct WaitingMerge: Sendable {
                 || result.set.bytes <= ChangeSetLimits.bytesMax
                     && all + growth <= ChangeSetLimits.unfinishedBytesMax
         else { return false }
-        (result.set.counts, result.set.listCounts) = ([], [])
-        result.set.countLists(in: result.portions.joined())
-        for portion in result.portions { result.set.summarize(portion) }
         (stored, self.unfinishedBytes) = (result, all + growth)
         return true
     }

@@ -5,7 +5,17 @@ package import Flags
 /// Frames, log entries and released SDKs thus need no larger limits, and a change rewrites only one part.
 /// The state machine uses this from format level 5 on, so a change of its results needs a new level.
 extension SegmentDefinition {
-    private static let partCount = 16
+    static let partCount = 16
+
+    /// The position of the part that stores an entry.
+    static func partIndex(of entry: String) -> Int { Int(Murmur3.hash(entry)) % Self.partCount }
+
+    /// Refuses more entries than all parts hold.
+    static func checkListed(_ count: Int) throws(FlagsError) {
+        try FlagsError.checking("included") { () throws(FlagsError) in
+            try TextRules.checkCount(count, .includedEntries, max: FlagsLimits.listedEntriesMax)
+        }
+    }
 
     /// The keys that its parts have, if it has any.
     package var partKeys: [String] {
@@ -99,10 +109,7 @@ extension SegmentDefinition {
     ///
     /// - Parameter isExcerpt: whether it has only some entries of a long list, and so needs parts.
     package func divided(isExcerpt: Bool = false) throws(FlagsError) -> [SegmentDefinition] {
-        let entriesMax = FlagsLimits.listedEntriesMax
-        try FlagsError.checking("included") { () throws(FlagsError) in
-            try TextRules.checkCount(self.included.count, .includedEntries, max: entriesMax)
-        }
+        try Self.checkListed(self.included.count)
         var all = [self]
         if isExcerpt || !self.needsNoParts && !self.included.isEmpty,
             Set(self.segmentKeys).isDisjoint(with: self.partKeys)
@@ -117,9 +124,7 @@ extension SegmentDefinition {
                     attribute: self.attribute
                 )
             }
-            for entry in self.included {
-                parts[Int(Murmur3.hash(entry)) % Self.partCount].included.append(entry)
-            }
+            for entry in self.included { parts[Self.partIndex(of: entry)].included.append(entry) }
             all = parts + all
         }
         for segment in all { try segment.validate() }
@@ -204,10 +209,11 @@ extension ChangePart {
 
     /// The objects that can store its segment; empty for other changes.
     var segmentObjects: [ChangedObject] {
-        guard case .putSegment(let place, let segment) = self.command else { return [] }
-        let whole = SegmentDefinition(key: segment.wholeKey)
-        return ([whole.key] + whole.partKeys).map {
-            ChangedObject(.segment, $0, in: place.environment)
+        var key = self.command.segmentPatch?.key
+        if case .putSegment(_, let segment) = self.command { key = segment.wholeKey }
+        guard let key else { return [] }
+        return ([key] + SegmentDefinition(key: key).partKeys).map {
+            ChangedObject(.segment, $0, in: self.command.environment)
         }
     }
 }
@@ -220,7 +226,8 @@ extension ChangeSet {
         for part in parts {
             defer { last = part }
             guard part.object.kind == .segment, let last, last.object.kind == .segment,
-                last.place == part.place, last.object != part.object
+                last.place == part.place,
+                last.object != part.object || part.command.segmentPatch != nil
             else { continue }
             let keys = [last, part].map { SegmentDefinition.shownKey(of: $0.object.subject) }
             let (action, kind, _) = part.command.summary

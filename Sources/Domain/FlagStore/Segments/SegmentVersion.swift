@@ -15,16 +15,25 @@ struct SegmentVersion: Sendable {
         set { self.stored[key] = newValue }
     }
 
-    /// `nil` if there is no such segment.
-    var whole: SegmentDefinition? { self[self.key]?.definition.joined { self[$0] } }
+    /// The segment without its parts; `nil` if there is none.
+    var root: SegmentDefinition? { self[self.key]?.definition }
+
+    /// The same with its parts.
+    var whole: SegmentDefinition? { self.root?.joined { self[$0] } }
 
     /// The number of its included entries, in all parts.
     var includedCount: Int { self.stored.values.reduce(0) { $0 + $1.definition.included.count } }
 
     /// Whether its parts have all its included entries.
     var isDivided: Bool {
-        guard let root = self[self.key]?.definition else { return false }
+        guard let root = self.root else { return false }
         return root.included.isEmpty && !root.parts { self[$0] }.isEmpty
+    }
+
+    /// The changes of the segment and its parts that some parts of a set stand for; `nil` if they would fail.
+    func resolved(_ parts: [ChangePart]) -> [ChangePart]? {
+        guard let patch = SegmentPatch(parts) else { return parts }
+        return try? patch.changes { self[$0] }
     }
 
     /// The version after some changes of the segment and its parts.

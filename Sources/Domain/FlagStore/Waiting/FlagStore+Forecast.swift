@@ -128,6 +128,11 @@ extension FlagStore {
         self.changeSets.claims[organization]?.values.contains { $0.usesAny(of: objects) } == true
     }
 
+    /// The parts of a set, with one more for every 2,000 IDs that it stores again without having them.
+    private func cost(of stored: StoredChangeSet) -> Int {
+        stored.set.count + self.storedCount(byPatch: stored.parts) / 2_000
+    }
+
     private func tryProposals(
         of organization: String,
         about objects: Set<ChangedObject>?,
@@ -157,8 +162,9 @@ extension FlagStore {
                     throw Refusal(code: .stale, message: change)
                 }
                 _ = try self.stamp(under: mandate, self.nextStamp)
-                guard set?.count ?? 1 <= budget else { continue }
-                budget -= set?.count ?? 1
+                let cost = self.changeSet(of: proposal).map(self.cost) ?? 1
+                guard cost <= budget else { continue }
+                budget -= cost
                 var copy = self
                 _ = try copy.make(proposal, self.nextStamp)
             } catch {
@@ -199,7 +205,8 @@ extension FlagStore {
             let stamp = future.nextStamp
             future.applied = stamp.revision
             // Each run looks at all the other sets. One that is left out may be what later ones need.
-            budget -= stored.set.count + (future.changeSets.claims[organization]?.count ?? 0) / 10
+            budget -=
+                future.cost(of: stored) + (future.changeSets.claims[organization]?.count ?? 0) / 10
             do throws(Refusal) {
                 if let conflict = stored.set.conflict {
                     // The revision of the conflict does not exist yet.
@@ -252,9 +259,8 @@ extension [Effect] {
                     ChangePart(.createFlag(row.environment, row.after.definition)).objectsRead
                 )
             case .segment(let environment, let segment):
-                objects.formUnion(
-                    ChangePart(.putSegment(environment, segment.definition)).objectsRead
-                )
+                let part = ChangePart(.putSegment(environment, segment.definition))
+                objects.formUnion(part.objectsRead + part.segmentObjects.prefix(1))
             default: if let change = Alteration(effect) { objects.insert(change.object) }
             }
         }

@@ -90,6 +90,20 @@ extension Phrase {
         en: "{0} (one change cannot be merged into so many waiting ones of that size)",
         es: "{0} (un cambio no se puede combinar con tantos cambios pendientes de ese tamaño)"
     )
+    static let oppositeEdits = Phrase(
+        en: "{0} (the two do the opposite for {1})",
+        es: "{0} (los dos hacen lo contrario con {1})"
+    )
+    package static let segmentHasAttribute = Phrase(
+        en: "segment {0} lists values of {1}: use another segment for another attribute",
+        es: "el segmento {0} contiene valores de {1}: usa otro segmento para otro atributo"
+    )
+    package static let tooManyListEdits = Phrase(
+        en:
+            "the edits of lists that are scheduled before this time store more than {0} IDs again: cancel some, or put their IDs into one",
+        es:
+            "las ediciones de listas programadas antes de esta hora vuelven a guardar más de {0} ID: cancela algunas o reúne sus ID en una"
+    )
     static let earlierSetEnded = Phrase(
         en: "it was reviewed with the results of change set {0}, which does not run",
         es: "se revisó con los resultados del conjunto de cambios {0}, que no se ejecuta"

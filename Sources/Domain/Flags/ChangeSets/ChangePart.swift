@@ -44,6 +44,7 @@ package struct ChangePart: Hashable, Sendable {
             case .deleteFlag, .changeOverrides, .startExperiment, .stopExperiment,
                 .changeGuardrails:
                 .flag
+            case .patchSegment: .segment
             default: nil
             }
         default: nil

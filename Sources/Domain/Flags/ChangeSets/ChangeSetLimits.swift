@@ -22,6 +22,8 @@ package enum ChangeSetLimits {
     package static let flagsNamedMax = 20
     /// The parts of proposals, and of schedules, that one forecast tries; of further sets it checks only the mandate.
     package static let forecastPartsMax = 1_000
+    /// The IDs that the edits of lists store again in the schedules on which one plan builds.
+    package static let outlookIDsMax = 5_000_000
     /// The comments on one proposal.
     package static let commentsMax = 100
 }

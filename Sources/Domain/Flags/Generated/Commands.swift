@@ -280,6 +280,10 @@ extension TenancyCommand {
         case cancelChangeSet(String, Revision)
         /// Remove and set several overrides of a flag, as one revision.
         case changeOverrides(EnvironmentID, FlagKey, removed: [Override], set: [Override])
+        /// Only for nodes: add IDs to a segment and remove others, as the only change of a set.
+        ///
+        /// Clients call `Changes.EditSegment`.
+        case patchSegment(SegmentPatch)
         /// Comment on a proposal.
         case commentOnProposal(EnvironmentID, Revision, String)
         /// Only for nodes: change resources that a node has validated.
@@ -309,6 +313,7 @@ extension TenancyCommand {
         case .runChangeSet: nil
         case .cancelChangeSet: nil
         case .changeOverrides(let environment, _, _, _): environment
+        case .patchSegment(let value): value.environment
         case .commentOnProposal(let environment, _, _): environment
         case .changeResources: nil
         }
@@ -337,6 +342,7 @@ extension TenancyCommand {
         case .runChangeSet(let organization, _): organization
         case .cancelChangeSet(let organization, _): organization
         case .changeOverrides(let environment, _, _, _): environment.organization
+        case .patchSegment(let value): value.environment.organization
         case .commentOnProposal(let environment, _, _): environment.organization
         case .changeResources(let value): value.organization
         }
@@ -368,6 +374,7 @@ extension TenancyCommand {
         case .runChangeSet: .manageCluster
         case .cancelChangeSet: .openSession
         case .changeOverrides: .overrideBelow
+        case .patchSegment: .prepare
         case .commentOnProposal: .prepare
         case .changeResources(let value): Self.leastAction(ofChangeResources: value)
         }
@@ -397,6 +404,7 @@ extension TenancyCommand {
         case .runChangeSet(_, let id): ("run", "change_set", id.description)
         case .cancelChangeSet(_, let id): ("cancel", "change_set", id.description)
         case .changeOverrides(_, let flag, _, _): ("change", "overrides", flag.rawValue)
+        case .patchSegment(let value): ("put", "segment", value.key)
         case .commentOnProposal(_, let id, _): ("comment", "proposal", id.description)
         case .changeResources: ("change", "resources", "")
         }

@@ -58,6 +58,7 @@ extension TenancyCommand {
         case .runChangeSet: 3
         case .cancelChangeSet: 3
         case .changeOverrides: 3
+        case .patchSegment: 5
         case .commentOnProposal: 3
         case .changeResources: 3
         }

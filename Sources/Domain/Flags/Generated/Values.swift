@@ -1957,6 +1957,47 @@ package struct ChangeSubmission: Hashable, Sendable {
     }
 }
 
+/// The IDs that join and leave a segment, whatever else it has by then.
+///
+/// Only for nodes.
+package struct SegmentPatch: Hashable, Sendable {
+    /// The environment of the segment.
+    package var environment: EnvironmentID
+    /// The key of the segment, which is created if necessary.
+    package var key: String
+    /// The attribute that the IDs are values of, as in `Segment`.
+    package var attribute: String
+    /// The IDs that are included afterwards.
+    package var added: [String]
+    /// The IDs that are no longer included.
+    package var removed: [String]
+    /// Those of `added` whose exclusion ends; other exclusions stay.
+    package var readmitted: [String]
+
+    package init(
+        environment: EnvironmentID,
+        key: String,
+        attribute: String = "",
+        added: [String] = [],
+        removed: [String] = [],
+        readmitted: [String] = []
+    ) {
+        self.environment = environment
+        self.key = key
+        self.attribute = attribute
+        self.added = added
+        self.removed = removed
+        self.readmitted = readmitted
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.environment == rhs.environment && lhs.key.isSame(as: rhs.key)
+            && lhs.attribute.isSame(as: rhs.attribute) && lhs.added.isSame(as: rhs.added)
+            && lhs.removed.isSame(as: rhs.removed) && lhs.readmitted.isSame(as: rhs.readmitted)
+    }
+}
+
 /// Changes of one organization, with one author and one reason, that take effect entirely
 /// or not at all.
 package struct ChangeSet: Hashable, Sendable {
@@ -2309,6 +2350,8 @@ package struct ChangeConflict: Hashable, Sendable {
     package var revision: Revision
     /// Whether the two were not compared, because the change had reached its limit of merges.
     package var isBeyondMergeLimit: Bool
+    /// The first ID of a segment for which the two do the opposite.
+    package var entry: String
 
     package init(
         kind: String,
@@ -2318,7 +2361,8 @@ package struct ChangeConflict: Hashable, Sendable {
         isRollback: Bool = false,
         actor: String,
         revision: Revision,
-        isBeyondMergeLimit: Bool = false
+        isBeyondMergeLimit: Bool = false,
+        entry: String = ""
     ) {
         self.kind = kind
         self.environment = environment
@@ -2328,6 +2372,7 @@ package struct ChangeConflict: Hashable, Sendable {
         self.actor = actor
         self.revision = revision
         self.isBeyondMergeLimit = isBeyondMergeLimit
+        self.entry = entry
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -2336,31 +2381,34 @@ package struct ChangeConflict: Hashable, Sendable {
             && lhs.subject.isSame(as: rhs.subject) && lhs.fields.isSame(as: rhs.fields)
             && lhs.isRollback == rhs.isRollback && lhs.actor.isSame(as: rhs.actor)
             && lhs.revision == rhs.revision && lhs.isBeyondMergeLimit == rhs.isBeyondMergeLimit
+            && lhs.entry.isSame(as: rhs.entry)
     }
 }
 
 extension ChangeConflict: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 8 + self.kind.packedBytesMax + self.environment.packedBytesMax
+        fieldBytesMax * 9 + self.kind.packedBytesMax + self.environment.packedBytesMax
             + self.subject.packedBytesMax + self.fields.packedBytesMax + self.actor.packedBytesMax
+            + self.entry.packedBytesMax
     }
 }
 
 extension ChangeConflict: Documented {
     private static let names = [
         "kind", "environment", "subject", "fields", "rollback", "actor", "revision", "merge_limit",
+        "entry",
     ]
 
     /// An object of `kind`, `environment`, `subject`, `fields`, `rollback`, `actor`,
-    /// `revision`, `merge_limit`.
+    /// `revision`, `merge_limit`, `entry`.
     package var document: Value {
         .document([
             "kind": .string(self.kind), "environment": .text(self.environment),
             "subject": .string(self.subject), "fields": .texts(self.fields),
             "rollback": .ifTrue(self.isRollback), "actor": .string(self.actor),
             "revision": .whole(self.revision.rawValue),
-            "merge_limit": .ifTrue(self.isBeyondMergeLimit),
+            "merge_limit": .ifTrue(self.isBeyondMergeLimit), "entry": .text(self.entry),
         ])
     }
 
@@ -2379,7 +2427,8 @@ extension ChangeConflict: Documented {
             isRollback: try reader.bool("rollback", default: false),
             actor: try reader.text("actor"),
             revision: try Revision(reader.whole("revision")),
-            isBeyondMergeLimit: try reader.bool("merge_limit", default: false)
+            isBeyondMergeLimit: try reader.bool("merge_limit", default: false),
+            entry: try reader.text("entry", default: "")
         )
     }
 }

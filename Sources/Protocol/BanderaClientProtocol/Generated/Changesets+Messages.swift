@@ -166,6 +166,7 @@ extension ChangeConflict: WireStruct {
         message.actor = arena.bytes(self.actor)
         message.revision = self.revision.rawValue
         message.merge_limit = self.isBeyondMergeLimit ? 1 : 0
+        message.entry = arena.bytes(self.entry)
     }
 
     package init(_ message: UnsafePointer<Bandera__Flags__V1__ChangeConflict>) throws(WireError) {
@@ -178,7 +179,8 @@ extension ChangeConflict: WireStruct {
             isRollback: raw.rollback != 0,
             actor: try raw.actor.identifier("actor"),
             revision: Revision(raw.revision),
-            isBeyondMergeLimit: raw.merge_limit != 0
+            isBeyondMergeLimit: raw.merge_limit != 0,
+            entry: try raw.entry.identifier("entry")
         )
     }
 }

@@ -553,6 +553,9 @@ extension TenancyCommand.Kind {
                 message.n_set = set.count
                 message.set = arena.messages(set)
             }
+        case .patchSegment(let value):
+            message.kind_case = BANDERA__V1__TENANCY_COMMAND__KIND_PATCH_SEGMENT
+            message.patch_segment = value.build(in: arena)
         case .commentOnProposal(let environment, let id, let body):
             message.kind_case = BANDERA__V1__TENANCY_COMMAND__KIND_COMMENT_ON_PROPOSAL
             message.comment_on_proposal = arena.message(bandera__v1__comment_on_proposal__init) {
@@ -678,6 +681,8 @@ extension TenancyCommand.Kind {
                 ),
                 set: try readMessages(raw.n_set, raw.set, max: ListMax.override, "set")
             )
+        case BANDERA__V1__TENANCY_COMMAND__KIND_PATCH_SEGMENT:
+            self = .patchSegment(try readMessage(message.patch_segment, "patch segment"))
         case BANDERA__V1__TENANCY_COMMAND__KIND_COMMENT_ON_PROPOSAL:
             let raw = try require(message.comment_on_proposal, "comment on proposal").pointee
             self = .commentOnProposal(
@@ -769,6 +774,41 @@ extension ChangeSubmission: WireStruct {
             replaces: Revision(raw.replaces),
             sourceName: try raw.source_name.identifier("source name"),
             isMergeable: raw.mergeable != 0
+        )
+    }
+}
+
+extension SegmentPatch: WireStruct {
+    package static func initialize(_ message: UnsafeMutablePointer<Bandera__V1__SegmentPatch>?) {
+        bandera__v1__segment_patch__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__V1__SegmentPatch, in arena: Arena) {
+        message.environment = self.environment.build(in: arena)
+        message.key = arena.bytes(self.key)
+        message.attribute = arena.bytes(self.attribute)
+        message.n_added = self.added.count
+        message.added = arena.strings(self.added)
+        message.n_removed = self.removed.count
+        message.removed = arena.strings(self.removed)
+        message.n_readmitted = self.readmitted.count
+        message.readmitted = arena.strings(self.readmitted)
+    }
+
+    package init(_ message: UnsafePointer<Bandera__V1__SegmentPatch>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            environment: try readMessage(raw.environment, "environment"),
+            key: try raw.key.identifier("key"),
+            attribute: try raw.attribute.identifier("attribute"),
+            added: try readIdentifiers(raw.n_added, raw.added, max: 32768, "added"),
+            removed: try readIdentifiers(raw.n_removed, raw.removed, max: 32768, "removed"),
+            readmitted: try readIdentifiers(
+                raw.n_readmitted,
+                raw.readmitted,
+                max: 32768,
+                "readmitted"
+            )
         )
     }
 }

@@ -66,7 +66,7 @@ extension ChangeSetRequest {
             let draft = try? self.draft(
                 in: context.with(context.store.without(last.set.id, of: owner))
             ),
-            last.has(draft.writes.combiningOverrides().map(\.write.part))
+            last.has(draft.patch + draft.writes.combiningOverrides().map(\.write.part))
         {
             return draft
         }
@@ -128,6 +128,8 @@ extension ChangeSetMessage {
 package struct ChangeDraft: Sendable {
     /// The changes, in order.
     package var writes: [WriteRequest]
+    /// The parts of a `SegmentPatch`, in place of `writes`; needs format level 5.
+    var patch: [ChangePart] = []
     /// As in `ChangeSet`.
     package var source: String
     package var warnings: [Phrase] = []

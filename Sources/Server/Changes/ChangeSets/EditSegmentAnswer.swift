@@ -32,7 +32,7 @@ extension EditSegmentRequest: ChangeSetRequest {
             known == nil && self.attribute.isEmpty
             && IDList.namesCompanies(list?.heading ?? self.column)
         if isOfCompanies { list = try self.list(of: "company") }
-        var segment =
+        let segment =
             known
             ?? SegmentDefinition(
                 key: self.key,
@@ -42,40 +42,34 @@ extension EditSegmentRequest: ChangeSetRequest {
         guard ["", attribute].contains(self.attribute) else {
             throw .invalid(.segmentHasAttribute(self.key, attribute))
         }
-        var seen: Set<[UInt8]> = []
+        var seen = IDSet([])
         let ids = context.directory(of: self.organization).ids(
             for: self.ids + (list?.ids ?? []),
             NameKind(attribute: attribute)
         )
-        .filter { seen.insert(Array($0.utf8)).inserted }
-        let isNamed = { (entry: String) in seen.contains(Array(entry.utf8)) }
-        let members = Set(segment.included.lazy.map { Array($0.utf8) })
-        let before = segment.included.count
-        if self.isRemoval || self.isExclusive {
-            segment.included.removeAll { isNamed($0) == self.isRemoval }
-        }
-        let kept = segment.included.count
-        let readmitted = self.isRemoval ? [] : segment.excluded.filter(isNamed)
-        if !self.isRemoval {
-            segment.included += ids.filter { !members.contains(Array($0.utf8)) }
-            segment.excluded.removeAll(where: isNamed)
-        }
-        let changes: [ChangePart]
+        .filter { seen.insert($0) }
+        let made = self.patch(of: ids, in: place, for: [segment])
+        var draft = ChangeDraft([], source: ChangeSet.listSource)
         do throws(FlagsError) {
-            changes = try segment.changes(in: place, lookup)
+            draft.writes = try made.changes(lookup).map(WriteRequest.init)
         } catch {
             throw .invalid(error.phrase)
         }
-        var draft = ChangeDraft(changes.map(WriteRequest.init), source: ChangeSet.listSource)
-        let returning = readmitted.count { members.contains(Array($0.utf8)) }
-        let counts = (added: segment.included.count - kept + returning, removed: before - kept)
-        draft.summary = self.summary(
-            of: segment,
-            isNew: known == nil,
-            counts,
-            among: ids.count,
-            list
-        )
+        var stored = made
+        if context.store.cluster.format >= FormatLevel.fifth {
+            // It does the same if the earlier schedules are cancelled.
+            let today = { present.store.segment(place, $0) }
+            var start = today(self.key)?.definition.joined(today) ?? segment
+            if today(self.key) == nil { (start.included, start.excluded) = ([], []) }
+            if !self.terms.at.isEmpty, start.field == attribute {
+                stored = self.patch(of: ids, in: place, for: [segment, start])
+            }
+            draft.writes = []
+            if stored.count > 0 || known == nil {
+                draft.patch = stored.parts(basedOn: self.terms.basedOn)
+            }
+        }
+        draft.summary = self.summary(of: made, for: segment, isNew: known == nil, ids.count, list)
         if self.isRemoval || self.isExclusive, !segment.rules.isEmpty {
             draft.warnings = [.rulesStillInclude(self.key)]
         }
@@ -87,30 +81,58 @@ extension EditSegmentRequest: ChangeSetRequest {
             draft.warnings.append(.companiesAsUsers(self.key, list.heading))
         }
         draft.warnings += list?.warnings ?? []
-        if !readmitted.isEmpty {
+        if !stored.readmitted.isEmpty {
             draft.warnings.append(
-                .endsExclusion(self.key, readmitted.shortList { TextRules.abridged($0) })
+                .endsExclusion(self.key, stored.readmitted.shortList { TextRules.abridged($0) })
             )
         }
-        let restated = ids.filter { members.contains(Array($0.utf8)) != self.isRemoval }
-        draft.reminders = self.warnings(aboutSetsChanging: restated, in: place, present)
+        draft.reminders = try self.warnings(aboutSetsChanging: seen, in: place, present)
         return draft
     }
 
-    /// Names the first schedule and the first proposal that will do the opposite for IDs which this leaves as they are.
+    /// What it changes in any of some versions of the segment; its other IDs are left to later edits.
+    private func patch(
+        of ids: [String],
+        in place: EnvironmentID,
+        for versions: [SegmentDefinition]
+    ) -> SegmentPatch {
+        var patch = SegmentPatch(
+            environment: place,
+            key: self.key,
+            attribute: versions[0].attribute
+        )
+        let (named, members) = (IDSet(ids), versions.map { IDSet($0.included) })
+        if self.isRemoval || self.isExclusive {
+            var seen = IDSet([])
+            patch.removed = versions.flatMap(\.included).filter {
+                named.contains($0) == self.isRemoval && seen.insert($0)
+            }
+        }
+        guard !self.isRemoval else { return patch }
+        let excluded = IDSet(versions.flatMap(\.excluded))
+        patch.readmitted = ids.filter(excluded.contains)
+        patch.added = ids.filter { id in
+            excluded.contains(id) || members.contains { !$0.contains(id) }
+        }
+        return patch
+    }
+
+    /// Names the first later schedule and the first proposal that will do the opposite for one of its IDs.
     private func warnings(
-        aboutSetsChanging ids: [String],
+        aboutSetsChanging named: IDSet,
         in place: EnvironmentID,
         _ context: PlanningContext
-    ) -> [Revision: Phrase] {
-        guard !ids.isEmpty, self.terms.at.isEmpty else { return [:] }
+    ) throws(Status) -> [Revision: Phrase] {
         let (store, owner) = (context.store, self.organization)
-        let named = Set(ids.lazy.map { Array($0.utf8) })
+        let time = try ScheduledTime(self.terms.at, of: owner, in: context)?.time
+        let later = store.schedules(of: owner).dropFirst(
+            time.map { store.schedules(of: owner, until: $0).count } ?? 0
+        )
         let proposals = store.changeSets(of: owner)
             .filter { $0.state == .proposed && $0.at == nil && $0.conflict == nil }
             .reversed().compactMap { store.changeSet($0.id, of: owner) }
         var warnings: [Revision: Phrase] = [:]
-        for sets in [store.schedules(of: owner), proposals] {
+        for sets in [Array(later), proposals] {
             for stored in sets {
                 guard let id = self.firstID(among: named, changedBy: stored, in: place, store)
                 else { continue }
@@ -129,11 +151,15 @@ extension EditSegmentRequest: ChangeSetRequest {
     }
 
     private func firstID(
-        among ids: Set<[UInt8]>,
+        among ids: IDSet,
         changedBy stored: StoredChangeSet,
         in place: EnvironmentID,
         _ store: FlagStore
     ) -> String? {
+        if let patch = SegmentPatch(stored.parts) {
+            guard patch.environment == place, patch.key == self.key else { return nil }
+            return (self.isRemoval ? patch.added : patch.removed).first(where: ids.contains)
+        }
         // An ID can move to another part of the list.
         var (old, new): ([String], [String]) = ([], [])
         for part in stored.parts
@@ -143,7 +169,7 @@ extension EditSegmentRequest: ChangeSetRequest {
             old += store.segment(place, part.object.subject)?.definition.included ?? []
             if case .putSegment(_, let segment) = part.command { new += segment.included }
         }
-        let lists = [old, new].map { $0.filter { ids.contains(Array($0.utf8)) } }
+        let lists = [old, new].map { $0.filter(ids.contains) }
         return self.isRemoval ? lists[1].first : Set(lists[0]).subtracting(lists[1]).min()
     }
 
@@ -166,13 +192,13 @@ extension EditSegmentRequest: ChangeSetRequest {
 
     /// Such as `beta has 9310 IDs: 1204 added (column 'ID': ana … zoe), 3 already there`.
     private func summary(
-        of segment: SegmentDefinition,
+        of patch: SegmentPatch,
+        for segment: SegmentDefinition,
         isNew: Bool,
-        _ counts: (added: Int, removed: Int),
-        among named: Int,
+        _ named: Int,
         _ list: IDList?
     ) -> Phrase {
-        let changed = self.isRemoval ? counts.removed : counts.added
+        let changed = self.isRemoval ? patch.removed.count : patch.added.count
         var edit: Phrase = self.isRemoval ? .idsRemoved(changed) : .idsAdded(changed)
         if let list { edit = .fromFile(edit, list.phrase) }
         if named > changed {
@@ -181,11 +207,15 @@ extension EditSegmentRequest: ChangeSetRequest {
                 self.isRemoval ? Phrase.idsMissing(named - changed) : .idsKnown(named - changed)
             )
         }
-        if self.isExclusive, counts.removed > 0 {
-            edit = .nextCount(edit, Phrase.idsRemoved(counts.removed))
+        if self.isExclusive, patch.removed.count > 0 {
+            edit = .nextCount(edit, Phrase.idsRemoved(patch.removed.count))
         }
         let name: Phrase = isNew ? .newSegment(self.key) : .verbatim(self.key)
-        let size: Phrase = segment.included.count == 1 ? .oneID : .someIDs(segment.included.count)
+        let members = IDSet(patch.readmitted.isEmpty ? [] : segment.included)
+        let count =
+            segment.included.count - patch.removed.count
+            + patch.added.count { !members.contains($0) }
+        let size: Phrase = count == 1 ? .oneID : .someIDs(count)
         return self.terms.isLater ? .willList(name, size, edit) : .listsNow(name, size, edit)
     }
 }

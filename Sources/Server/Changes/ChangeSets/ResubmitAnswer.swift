@@ -51,6 +51,10 @@ extension ResubmitRequest: ChangeSetRequest {
             throw Status(Refusal(code: .stale, message: .outdatedStays(self.id)))
         }
         draft.replaces = self.id
+        guard SegmentPatch(parts) == nil else {
+            draft.patch = parts.map { ChangePart($0.command) }
+            return draft
+        }
         draft.writes = parts.map { part in
             // An edit stays one, so that it is merged with other scheduled edits.
             WriteRequest(

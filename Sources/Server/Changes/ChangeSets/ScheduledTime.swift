@@ -48,11 +48,11 @@ struct ScheduledTime {
         for parts: [ChangePart],
         of organization: String,
         in context: PlanningContext
-    ) -> Outlook {
+    ) throws(Status) -> Outlook {
         let earlier = context.store.schedules(of: organization, until: self.time).filter {
             !self.mayRepeat($0.set, by: context.caller) || !$0.has(parts)
         }
-        return Outlook(context.store, after: earlier, for: parts.filter(\.isAllowed))
+        return try context.outlook(after: earlier, for: parts.filter(\.isAllowed))
     }
 
     /// The time of the caller's waiting set with the same parts, if this request repeats it; otherwise its own.

@@ -14,6 +14,7 @@ extension ChangePlan {
         _ terms: ChangeTerms,
         in context: PlanningContext
     ) throws(Status) {
+        var draft = draft
         let author =
             draft.isComparison
             ? Caller(actor: context.caller.actor, authority: .platform) : context.caller
@@ -32,9 +33,9 @@ extension ChangePlan {
         try Status.refusing { () throws(Refusal) in
             try FlagStore.checkSize(parts: draft.writes.count, bytes: 0)
         }
-        let writes = draft.writes.combiningOverrides()
-        let outlook = schedule?.outlook(
-            for: writes.map { ChangePart($0.write.command) },
+        var writes = draft.writes.combiningOverrides()
+        let outlook = try schedule?.outlook(
+            for: draft.patch + writes.map { ChangePart($0.write.command) },
             of: organization,
             in: context
         )
@@ -45,6 +46,12 @@ extension ChangePlan {
             throw Status(Refusal(code: .illegalTransition, message: .settleScheduleFirst(skipped)))
         }
         self.init(of: organization, from: outlook ?? Outlook(context.shared))
+        if !draft.patch.isEmpty {
+            draft.writes = try context.advising { [before = self.before] () throws(Refusal) in
+                try before.resolved(draft.patch).map(WriteRequest.init)
+            }
+            (writes, self.patch) = (draft.writes.combiningOverrides(), draft.patch)
+        }
         self.isAtomic = true
         self.source = draft.source
         self.undoes = draft.undoes
@@ -197,7 +204,7 @@ extension PlanningContext {
         let keeps = store.keepsDependents(
             of: id,
             in: organization,
-            with: draft.writes.lazy.map(\.part),
+            with: draft.patch + draft.writes.map(\.part),
             at: time
         )
         _ = try self.advising { () throws(Refusal) in

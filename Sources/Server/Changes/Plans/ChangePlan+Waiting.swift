@@ -31,7 +31,11 @@ extension ChangePlan {
         self.source = set.source
         self.at = set.at.map { max($0, context.now) }
         self.warnOfEarlierSets(in: context)
-        let due = self.outlook.rebased(parts, of: set)
+        var due = self.outlook.rebased(parts, of: set)
+        do { due = try self.before.resolved(due) } catch {
+            (due, self.problem) = ([], error.phrase)
+        }
+        if stored.isSegmentPatch { self.patch = parts }
         let start = self
         let author = self.author(under: Mandate(of: set), in: context)
         var run = self.run(
@@ -59,7 +63,7 @@ extension ChangePlan {
             self.problem = self.problem ?? store.approvalRefusal(in: environment).phrase
         }
         self.conclude(
-            parts,
+            stored.isSegmentPatch ? due : parts,
             leaving: run.store,
             proposer: set.at == nil ? nil : set.author,
             in: context
@@ -143,7 +147,7 @@ extension ChangePlan {
         in context: PlanningContext
     ) -> ChangeSetRun {
         var run = ChangeSetRun(
-            set.count,
+            max(set.count, parts.count),
             of: set.organization,
             source: set.source,
             on: self.before,

@@ -29,6 +29,8 @@ package struct ChangePlan: Sendable {
     private var result: SharedStore
     /// The writes to commit; a single write that needs approvals is a proposal.
     package private(set) var writes: [WriteRequest] = []
+    /// As in `ChangeDraft`: `writes` are then what it does in this state.
+    var patch: [ChangePart] = []
     package private(set) var objects = ChangedObjects()
     package private(set) var impact = ChangeImpact()
     /// The permissions that the changes require, each once.
@@ -75,7 +77,9 @@ package struct ChangePlan: Sendable {
     }
 
     /// The writes as the parts of a change set.
-    package var parts: [ChangePart] { self.writes.map(\.part) }
+    package var parts: [ChangePart] {
+        self.patch.isEmpty || self.writes.isEmpty ? self.writes.map(\.part) : self.patch
+    }
 
     /// What the changes add, as admission judges it.
     package func growth(isProposal: Bool) -> Growth {
@@ -201,7 +205,7 @@ extension ChangePlan {
         if self.source == FilePlan.source { self.checkNewStops(leaving: after) }
         if asked.count == 1 { self.checkRestore(asked[0].command) }
         self.checkWaitingChanges(
-            against: asked,
+            against: self.patch.isEmpty ? asked : self.patch,
             proposer: proposer,
             reminders: reminders,
             in: context

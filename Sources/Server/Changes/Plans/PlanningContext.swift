@@ -75,7 +75,19 @@ package struct PlanningContext: Sendable {
             !$0.set.environments.contains(kept)
                 && !(schedule.mayRepeat($0.set, by: self.caller) && $0.set.source == source)
         }
-        return self.with(Outlook(self.store, after: earlier, for: nil).store)
+        return self.with(try self.outlook(after: earlier, for: nil).store)
+    }
+
+    /// The outlook that a new schedule builds on, which must lack nothing.
+    func outlook(
+        after earlier: [StoredChangeSet],
+        for parts: [ChangePart]?
+    ) throws(Status) -> Outlook {
+        let outlook = Outlook(self.store, after: earlier, for: parts)
+        guard outlook.isCutShort else { return outlook }
+        throw Status(
+            Refusal(code: .limitExceeded, message: .tooManyListEdits(ChangeSetLimits.outlookIDsMax))
+        )
     }
 
     /// The time of a schedule in a message: in the organization's zone, or in UTC if the node lacks that.

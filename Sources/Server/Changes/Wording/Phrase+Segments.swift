@@ -20,10 +20,6 @@ extension Phrase {
         en: "there is no segment {0} in {1}",
         es: "no existe el segmento {0} en {1}"
     )
-    static let segmentHasAttribute = Phrase(
-        en: "segment {0} lists values of {1}: use another segment for another attribute",
-        es: "el segmento {0} contiene valores de {1}: usa otro segmento para otro atributo"
-    )
     static let nameSomeIDs = Phrase(
         en: "no IDs were given: name some, or a file",
         es: "no se indicó ningún ID: escribe algunos o elige un archivo"

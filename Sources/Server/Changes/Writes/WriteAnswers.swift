@@ -188,7 +188,9 @@ extension Command {
             case .cluster(let command): command.isOwn
             case .tenancy(let command):
                 switch command.kind {
-                case .steer, .stageChanges, .submitChanges, .runChangeSet, .changeResources: true
+                case .steer, .stageChanges, .submitChanges, .runChangeSet, .changeResources,
+                    .patchSegment:
+                    true
                 default: false
                 }
             default: false

@@ -322,6 +322,51 @@ void   bandera__v1__change_overrides__free_unpacked
   assert(message->base.descriptor == &bandera__v1__change_overrides__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__v1__segment_patch__init
+                     (Bandera__V1__SegmentPatch         *message)
+{
+  static const Bandera__V1__SegmentPatch init_value = BANDERA__V1__SEGMENT_PATCH__INIT;
+  *message = init_value;
+}
+size_t bandera__v1__segment_patch__get_packed_size
+                     (const Bandera__V1__SegmentPatch *message)
+{
+  assert(message->base.descriptor == &bandera__v1__segment_patch__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__v1__segment_patch__pack
+                     (const Bandera__V1__SegmentPatch *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__v1__segment_patch__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__v1__segment_patch__pack_to_buffer
+                     (const Bandera__V1__SegmentPatch *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__v1__segment_patch__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__V1__SegmentPatch *
+       bandera__v1__segment_patch__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__V1__SegmentPatch *)
+     protobuf_c_message_unpack (&bandera__v1__segment_patch__descriptor,
+                                allocator, len, data);
+}
+void   bandera__v1__segment_patch__free_unpacked
+                     (Bandera__V1__SegmentPatch *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__v1__segment_patch__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 void   bandera__v1__comment_on_proposal__init
                      (Bandera__V1__CommentOnProposal         *message)
 {
@@ -2697,7 +2742,7 @@ const ProtobufCMessageDescriptor bandera__v1__write_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__write_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descriptors[22] =
+static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descriptors[23] =
 {
   {
     "delete_flag",
@@ -2963,6 +3008,18 @@ static const ProtobufCFieldDescriptor bandera__v1__tenancy_command__field_descri
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "patch_segment",
+    60,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__TenancyCommand, kind_case),
+    offsetof(Bandera__V1__TenancyCommand, patch_segment),
+    &bandera__v1__segment_patch__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__tenancy_command__field_indices_by_name[] = {
   13,   /* field[13] = cancel_change_set */
@@ -2973,6 +3030,7 @@ static const unsigned bandera__v1__tenancy_command__field_indices_by_name[] = {
   3,   /* field[3] = decide_proposal */
   0,   /* field[0] = delete_flag */
   4,   /* field[4] = erase_person */
+  22,   /* field[22] = patch_segment */
   18,   /* field[18] = prune_history */
   19,   /* field[19] = prune_usage */
   5,   /* field[5] = put_code_scan */
@@ -2994,7 +3052,7 @@ static const ProtobufCIntRange bandera__v1__tenancy_command__number_ranges[4 + 1
   { 30, 17 },
   { 50, 18 },
   { 58, 20 },
-  { 0, 22 }
+  { 0, 23 }
 };
 const ProtobufCMessageDescriptor bandera__v1__tenancy_command__descriptor =
 {
@@ -3004,7 +3062,7 @@ const ProtobufCMessageDescriptor bandera__v1__tenancy_command__descriptor =
   "Bandera__V1__TenancyCommand",
   "bandera.v1",
   sizeof(Bandera__V1__TenancyCommand),
-  22,
+  23,
   bandera__v1__tenancy_command__field_descriptors,
   bandera__v1__tenancy_command__field_indices_by_name,
   4,  bandera__v1__tenancy_command__number_ranges,
@@ -3394,6 +3452,109 @@ const ProtobufCMessageDescriptor bandera__v1__change_overrides__descriptor =
   bandera__v1__change_overrides__field_indices_by_name,
   1,  bandera__v1__change_overrides__number_ranges,
   (ProtobufCMessageInit) bandera__v1__change_overrides__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__v1__segment_patch__field_descriptors[6] =
+{
+  {
+    "environment",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SegmentPatch, environment),
+    &bandera__flags__v1__environment_id__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "key",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SegmentPatch, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "attribute",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SegmentPatch, attribute),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "added",
+    4,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__V1__SegmentPatch, n_added),
+    offsetof(Bandera__V1__SegmentPatch, added),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "removed",
+    5,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__V1__SegmentPatch, n_removed),
+    offsetof(Bandera__V1__SegmentPatch, removed),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "readmitted",
+    6,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__V1__SegmentPatch, n_readmitted),
+    offsetof(Bandera__V1__SegmentPatch, readmitted),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__v1__segment_patch__field_indices_by_name[] = {
+  3,   /* field[3] = added */
+  2,   /* field[2] = attribute */
+  0,   /* field[0] = environment */
+  1,   /* field[1] = key */
+  5,   /* field[5] = readmitted */
+  4,   /* field[4] = removed */
+};
+static const ProtobufCIntRange bandera__v1__segment_patch__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 6 }
+};
+const ProtobufCMessageDescriptor bandera__v1__segment_patch__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.v1.SegmentPatch",
+  "SegmentPatch",
+  "Bandera__V1__SegmentPatch",
+  "bandera.v1",
+  sizeof(Bandera__V1__SegmentPatch),
+  6,
+  bandera__v1__segment_patch__field_descriptors,
+  bandera__v1__segment_patch__field_indices_by_name,
+  1,  bandera__v1__segment_patch__number_ranges,
+  (ProtobufCMessageInit) bandera__v1__segment_patch__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor bandera__v1__comment_on_proposal__field_descriptors[3] =

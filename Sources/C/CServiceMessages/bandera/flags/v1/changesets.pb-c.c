@@ -691,7 +691,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__change_tally__descriptor =
   (ProtobufCMessageInit) bandera__flags__v1__change_tally__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__change_conflict__field_descriptors[8] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__change_conflict__field_descriptors[9] =
 {
   {
     "kind",
@@ -789,9 +789,22 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__change_conflict__field
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "entry",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ChangeConflict, entry),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__change_conflict__field_indices_by_name[] = {
   5,   /* field[5] = actor */
+  8,   /* field[8] = entry */
   1,   /* field[1] = environment */
   3,   /* field[3] = fields */
   0,   /* field[0] = kind */
@@ -803,7 +816,7 @@ static const unsigned bandera__flags__v1__change_conflict__field_indices_by_name
 static const ProtobufCIntRange bandera__flags__v1__change_conflict__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 8 }
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__change_conflict__descriptor =
 {
@@ -813,7 +826,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__change_conflict__descriptor
   "Bandera__Flags__V1__ChangeConflict",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__ChangeConflict),
-  8,
+  9,
   bandera__flags__v1__change_conflict__field_descriptors,
   bandera__flags__v1__change_conflict__field_indices_by_name,
   1,  bandera__flags__v1__change_conflict__number_ranges,

@@ -26,6 +26,7 @@ typedef struct Bandera__V1__ChangeSetPortion Bandera__V1__ChangeSetPortion;
 typedef struct Bandera__V1__ChangeSubmission Bandera__V1__ChangeSubmission;
 typedef struct Bandera__V1__ChangeSetId Bandera__V1__ChangeSetId;
 typedef struct Bandera__V1__ChangeOverrides Bandera__V1__ChangeOverrides;
+typedef struct Bandera__V1__SegmentPatch Bandera__V1__SegmentPatch;
 typedef struct Bandera__V1__CommentOnProposal Bandera__V1__CommentOnProposal;
 typedef struct Bandera__V1__StartExperiment Bandera__V1__StartExperiment;
 typedef struct Bandera__V1__StopExperiment Bandera__V1__StopExperiment;
@@ -355,6 +356,7 @@ typedef enum {
   BANDERA__V1__TENANCY_COMMAND__KIND_RUN_CHANGE_SET = 13,
   BANDERA__V1__TENANCY_COMMAND__KIND_CANCEL_CHANGE_SET = 14,
   BANDERA__V1__TENANCY_COMMAND__KIND_CHANGE_OVERRIDES = 17,
+  BANDERA__V1__TENANCY_COMMAND__KIND_PATCH_SEGMENT = 60,
   BANDERA__V1__TENANCY_COMMAND__KIND_COMMENT_ON_PROPOSAL = 15,
   BANDERA__V1__TENANCY_COMMAND__KIND_CHANGE_RESOURCES = 16
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(BANDERA__V1__TENANCY_COMMAND__KIND__CASE)
@@ -448,6 +450,11 @@ struct  Bandera__V1__TenancyCommand
      * Remove and set several overrides of a flag, as one revision.
      */
     Bandera__V1__ChangeOverrides *change_overrides;
+    /*
+     * Only for nodes: add IDs to a segment and remove others, as the only change of a set. Clients call
+     * `Changes.EditSegment`.
+     */
+    Bandera__V1__SegmentPatch *patch_segment;
     /*
      * Comment on a proposal.
      */
@@ -605,6 +612,45 @@ struct  Bandera__V1__ChangeOverrides
 #define BANDERA__V1__CHANGE_OVERRIDES__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__change_overrides__descriptor) \
     , NULL, 0,NULL, 0,NULL }
+
+
+/*
+ * The IDs that join and leave a segment, whatever else it has by then. Only for nodes.
+ */
+struct  Bandera__V1__SegmentPatch
+{
+  ProtobufCMessage base;
+  /*
+   * The environment of the segment.
+   */
+  Bandera__Flags__V1__EnvironmentId *environment;
+  /*
+   * The key of the segment, which is created if necessary.
+   */
+  ProtobufCBinaryData key;
+  /*
+   * The attribute that the IDs are values of, as in `Segment`.
+   */
+  ProtobufCBinaryData attribute;
+  /*
+   * The IDs that are included afterwards.
+   */
+  size_t n_added;
+  ProtobufCBinaryData *added;
+  /*
+   * The IDs that are no longer included.
+   */
+  size_t n_removed;
+  ProtobufCBinaryData *removed;
+  /*
+   * Those of `added` whose exclusion ends; other exclusions stay.
+   */
+  size_t n_readmitted;
+  ProtobufCBinaryData *readmitted;
+};
+#define BANDERA__V1__SEGMENT_PATCH__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__segment_patch__descriptor) \
+    , NULL, {0,NULL}, {0,NULL}, 0,NULL, 0,NULL, 0,NULL }
 
 
 /*
@@ -1475,6 +1521,25 @@ Bandera__V1__ChangeOverrides *
 void   bandera__v1__change_overrides__free_unpacked
                      (Bandera__V1__ChangeOverrides *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__V1__SegmentPatch methods */
+void   bandera__v1__segment_patch__init
+                     (Bandera__V1__SegmentPatch         *message);
+size_t bandera__v1__segment_patch__get_packed_size
+                     (const Bandera__V1__SegmentPatch   *message);
+size_t bandera__v1__segment_patch__pack
+                     (const Bandera__V1__SegmentPatch   *message,
+                      uint8_t             *out);
+size_t bandera__v1__segment_patch__pack_to_buffer
+                     (const Bandera__V1__SegmentPatch   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__V1__SegmentPatch *
+       bandera__v1__segment_patch__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__v1__segment_patch__free_unpacked
+                     (Bandera__V1__SegmentPatch *message,
+                      ProtobufCAllocator *allocator);
 /* Bandera__V1__CommentOnProposal methods */
 void   bandera__v1__comment_on_proposal__init
                      (Bandera__V1__CommentOnProposal         *message);
@@ -2258,6 +2323,9 @@ typedef void (*Bandera__V1__ChangeSetId_Closure)
 typedef void (*Bandera__V1__ChangeOverrides_Closure)
                  (const Bandera__V1__ChangeOverrides *message,
                   void *closure_data);
+typedef void (*Bandera__V1__SegmentPatch_Closure)
+                 (const Bandera__V1__SegmentPatch *message,
+                  void *closure_data);
 typedef void (*Bandera__V1__CommentOnProposal_Closure)
                  (const Bandera__V1__CommentOnProposal *message,
                   void *closure_data);
@@ -2393,6 +2461,7 @@ extern const ProtobufCMessageDescriptor bandera__v1__change_set_portion__descrip
 extern const ProtobufCMessageDescriptor bandera__v1__change_submission__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__change_set_id__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__change_overrides__descriptor;
+extern const ProtobufCMessageDescriptor bandera__v1__segment_patch__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__comment_on_proposal__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__start_experiment__descriptor;
 extern const ProtobufCMessageDescriptor bandera__v1__stop_experiment__descriptor;

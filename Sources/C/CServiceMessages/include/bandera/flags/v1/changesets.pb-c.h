@@ -289,10 +289,14 @@ struct  Bandera__Flags__V1__ChangeConflict
    * Whether the two were not compared, because the change had reached its limit of merges.
    */
   protobuf_c_boolean merge_limit;
+  /*
+   * The first ID of a segment for which the two do the opposite.
+   */
+  ProtobufCBinaryData entry;
 };
 #define BANDERA__FLAGS__V1__CHANGE_CONFLICT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__change_conflict__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, 0, {0,NULL}, 0, 0 }
+    , {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, 0, {0,NULL}, 0, 0, {0,NULL} }
 
 
 /* Bandera__Flags__V1__ChangeSet methods */
