@@ -56,6 +56,13 @@ extension LaunchTests {
         #expect(warnings.contains("bandera proposal reject \(id)"))
     }
 
+    @Test func aRepeatedStopNamesASingleProposal() throws {
+        try self.run("flag on pay --everybody", "flag off pay")
+        let id = try self.admin.run("flag enable pay --propose")["revision"]
+        let warnings = try self.admin.command("flag off pay").error
+        #expect(warnings.contains("bandera proposal reject \(id)"), "\(warnings)")
+    }
+
     @Test func aWiderStopNamesThePartThatAnEarlierOneHas() throws {
         try self.run("flag on pay --everybody", "flag off pay --company a")
         let warnings = try self.admin.command("flag off pay --company a,b").error

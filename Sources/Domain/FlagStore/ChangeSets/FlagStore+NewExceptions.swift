@@ -35,25 +35,26 @@ extension FlagStore {
         }
     }
 
-    /// The waiting sets that will end some of a flag's exceptions, each with those; an empty one stands for the whole flag.
-    package func waitingSets(
-        ending exceptions: [[Clause]],
-        of flag: Flag,
+    /// The proposals and schedules of a flag that can still run, oldest first, each with the flag that it would leave now.
+    package func waitingResults(
+        for flag: Flag,
         in place: EnvironmentID
-    ) -> [(set: ChangeSet, ended: [[Clause]])] {
-        let object = ChangedObject(.flag, flag.key.rawValue, in: place.environment)
-        guard !exceptions.isEmpty, let claims = self.changeSets.claims[place.organization] else {
-            return []
+    ) -> [(id: Revision, isProposed: Bool, at: Timestamp?, result: Flag)] {
+        let (owner, key) = (place.organization, flag.key.rawValue)
+        let object = ChangedObject(.flag, key, in: place.environment)
+        var all = self.changeSets(changing: object, of: owner).map { set in
+            let parts = self.changeSets[owner, set.id]?.parts.filter { $0.object == object } ?? []
+            return (set.id, set.state == .proposed, set.at, flag.stating(parts, of: set))
         }
-        return claims.filter { $0.value.objects[object] != nil }.map(\.key).sorted().compactMap {
-            id in
-            guard let stored = self.changeSets[place.organization, id] else { return nil }
-            let parts = stored.parts.filter { $0.object == object }
-            let result = flag.stating(Array(parts), of: stored.set)
-            let shares = FlagShares(result)
-            let ended = exceptions.filter { $0.isEmpty ? result.isServing : !shares.excepts($0) }
-            return ended.isEmpty ? nil : (stored.set, ended)
+        guard let proposals = self.tenants[owner]?.proposals, proposals.hasUnended else {
+            return all
         }
+        for proposal in proposals.values
+        where proposal.state == .open && proposal.environment == place && proposal.subject == key {
+            guard let wanted = proposal.flag, self.change(since: proposal) == nil else { continue }
+            all.append((proposal.id, true, nil, flag.with(wanted)))
+        }
+        return all.sorted { $0.0 < $1.0 }
     }
 
     /// Whether a change adds an exception that also holds for the users to whom a waiting switch gives the flag.

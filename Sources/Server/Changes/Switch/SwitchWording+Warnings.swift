@@ -6,36 +6,20 @@ internal import Merging
 
 /// The warnings of the switch: what it replaces, and where it does less than its author may think.
 extension SwitchWording {
-    /// Warnings about the waiting sets that end an exception which the flag had already: no merge sees that it was repeated.
+    /// Warnings about the waiting changes that end an exception which the flag had already: no merge sees that it was repeated.
     func warnings(aboutRepeated switches: [FlagSwitch], in store: FlagStore) -> [Revision: Phrase] {
         var warnings: [Revision: Phrase] = [:]
-        guard !switches.isEmpty else {
-            // The plan names the schedules.
-            for (set, _) in store.waitingSets(
-                ending: self.flag.isServing ? [] : [[]],
-                of: self.flag,
-                in: self.place
-            )
-            where set.at == nil {
-                warnings[set.id] = .turnsOnLater(
-                    set.id,
-                    self.flag.key,
-                    Phrase.rejectCommand(set.id, self.place)
-                )
+        let repeated = self.repeated(by: switches)
+        guard switches.isEmpty ? !self.flag.isServing : !repeated.isEmpty else { return [:] }
+        for (id, isProposed, at, result) in store.waitingResults(for: self.flag, in: self.place) {
+            let stop = isProposed ? Phrase.rejectCommand(id, self.place) : .cancelCommand(id)
+            // The plan names the schedules of the whole flag.
+            if switches.isEmpty, at == nil, result.isServing {
+                warnings[id] = .turnsOnLater(id, self.flag.key, stop)
             }
-            return warnings
-        }
-        for (set, ended) in store.waitingSets(
-            ending: self.repeated(by: switches),
-            of: self.flag,
-            in: self.place
-        ) {
-            warnings[set.id] = .endsExceptionLater(
-                set.id,
-                self.list(ended.map(RecipientRow.init(excepting:))),
-                set.state == .proposed
-                    ? Phrase.rejectCommand(set.id, self.place) : .cancelCommand(set.id)
-            )
+            let shares = FlagShares(result)
+            let ended = repeated.filter { !shares.excepts($0) }.map(RecipientRow.init(excepting:))
+            if !ended.isEmpty { warnings[id] = .endsExceptionLater(id, self.list(ended), stop) }
         }
         return warnings
     }

@@ -165,9 +165,9 @@ extension Phrase {
         es: "el conjunto de cambios {0} aún terminará la excepción para {1}; para detenerlo: {2}"
     )
     static let turnsOnLater = Phrase(
-        en: "change set {0} will still turn flag {1} on once it is approved; to stop it: {2}",
+        en: "proposal {0} will still turn flag {1} on once it is approved; to stop it: {2}",
         es:
-            "el conjunto de cambios {0} aún encenderá el flag {1} cuando se apruebe; para detenerlo: {2}"
+            "la propuesta {0} aún encenderá el flag {1} cuando se apruebe; para detenerlo: {2}"
     )
     static let wasOffAlready = Phrase(
         en:
