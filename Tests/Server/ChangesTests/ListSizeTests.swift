@@ -84,6 +84,15 @@ struct ListSizeTests {
         try self.compare(commands.map { ($0, 0) })
     }
 
+    @Test(arguments: [0, Self.edge + 100])
+    func theRemovalOfAnExcludedIDIsUndone(ballast: Int) throws {
+        let user = try Copy(ballast: ballast).author
+        try user.run("segment put beta --exclude u1")
+        try user.run("undo \(try user.run("segment remove beta u0 u1")["id"]) --yes")
+        let segment = try user.run("segment get beta")
+        #expect(segment["included"].array.count == ballast + 2 && segment["excluded"] == ["u1"])
+    }
+
     @Test(.fullSize) func randomEditsHaveTheSameResults() throws {
         var random = SeededGenerator(seed: PropertyCases.seed("sizes of lists"))
         for _ in 0..<PropertyCases.count(2) {

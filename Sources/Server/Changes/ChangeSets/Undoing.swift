@@ -89,9 +89,14 @@ struct Undoing {
         of present: Segment,
         in environment: EnvironmentID
     ) throws(Status) -> Bool {
-        guard let earlier: Segment = try change.before?.object(),
-            let later: Segment = try change.after?.object()
+        guard var earlier: Segment = try change.before?.object(),
+            var later: Segment = try change.after?.object()
         else { return false }
+        // The rows of a long list lack its exclusions, which stay in any case.
+        let named = IDSet(earlier.definition.excluded + later.definition.excluded)
+        let others = present.definition.excluded.filter { !named.contains($0) }
+        earlier.definition.excluded += others
+        later.definition.excluded += others
         let merge = SegmentMerge(
             mine: earlier.definition,
             theirs: present.definition,
