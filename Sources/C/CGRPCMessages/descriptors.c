@@ -5777,7 +5777,7 @@ static const cgrpc_file files[] = {
         "\017ChangeOverrides\022,\012"
         "\004flag\030\001 \001(\0132\030.bandera.flags.v1.FlagIdR\004flag\0226\012"
         "\007removed\030\002 \003(\0132\032.bandera.flags.v1.OverrideB\000R\007removed\022.\012"
-        "\003set\030\003 \003(\0132\032.bandera.flags.v1.OverrideB\000R\003set:\000\042\333\001\012"
+        "\003set\030\003 \003(\0132\032.bandera.flags.v1.OverrideB\000R\003set:\000\042\367\001\012"
         "\014SegmentPatch\022A\012"
         "\013environment\030\001 \001(\0132\037.bandera.flags.v1.EnvironmentIdR\013environment\022\020\012"
         "\003key\030\002 \001(\011R\003key\022\036\012"
@@ -5786,7 +5786,8 @@ static const cgrpc_file files[] = {
         "\007removed\030\005 \003(\011B\000R\007removed\022 \012"
         "\012"
         "readmitted\030\006 \003(\011B\000R\012"
-        "readmitted:\000\042\200\001\012"
+        "readmitted\022\032\012"
+        "\007awaited\030\007 \003(\011B\000R\007awaited:\000\042\200\001\012"
         "\021CommentOnProposal\022A\012"
         "\013environment\030\001 \001(\0132\037.bandera.flags.v1.EnvironmentIdR\013environment\022\020\012"
         "\002id\030\002 \001(\004B\000R\002id\022\024\012"
@@ -5978,7 +5979,7 @@ static const cgrpc_file files[] = {
         "\012"
         "bandera.v1B\015"
         "CommandsProtoP\001Z1bandera.example/proto/bandera/client/v1;banderav1\252\002\012"
-        "Bandera.V1J\355h\012"
+        "Bandera.V1J\361i\012"
         "Y\012"
         "\001\014\022\003\000\000\000\032O The messages of `Flags/Write`: the commands that change the replicated state.\012"
         "\012"
@@ -6281,6 +6282,9 @@ static const cgrpc_file files[] = {
         "L\012"
         "\004\004\007\002\005\022\003\000\000\000\032\077 Those of `added` whose exclusion ends; other exclusions stay.\012"
         "\012"
+        "\201\001\012"
+        "\004\004\007\002\006\022\003\000\000\000\032t Those of `added` and `removed` for which the author expects the opposite edit first, such as the start of a trial.\012"
+        "\012"
         "*\012"
         "\002\004\010\022\003\000\000\000\032\037 Adds a comment to a proposal.\012"
         "\012"
@@ -6563,7 +6567,7 @@ static const cgrpc_file files[] = {
         "*\012"
         "\004\004/\002\002\022\003\000\000\000\032\035 The least role that has it.\012"
         "b\006proto3",
-        23978,
+        24138,
     },
     {
         "bandera/client/v1/drills.proto",

@@ -79,7 +79,10 @@ extension FlagStore {
             before.revision == proposal.basedOn
         else { return }
         let merge = SegmentMerge(mine: mine, theirs: after.definition, base: before.definition)
-        guard merge.overlap == .none, (try? merge.merged.validate(at: self.evaluationLevel)) != nil
+        guard
+            merge.overlap == .none
+                || merge.overlap == .repetition && merge.merged != after.definition,
+            (try? merge.merged.validate(at: self.evaluationLevel)) != nil
         else { return }
         (proposal.segment, proposal.basedOn) = (merge.merged, after.revision)
     }

@@ -65,7 +65,8 @@ extension Chance {
                         attribute: self.string(),
                         added: [self.string()],
                         removed: [self.string()],
-                        readmitted: [self.string()]
+                        readmitted: [self.string()],
+                        awaited: [self.string()]
                     )
                 ),
                 .decideProposal(environment, self.revision(), isApproved: self.flip()),

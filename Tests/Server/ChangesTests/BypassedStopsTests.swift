@@ -112,11 +112,57 @@ struct BypassedStopsTests {
         #expect(try self.admin.run("segment list")["segments"].array.isEmpty)
     }
 
-    @Test func aSourceEndsItsRuleForABlocklistOfOthers() throws {
-        for id in ["bob", "ana"] { try self.admin.run("segment add blocked \(id)") }
-        try self.send("apply --source git --prune", [:], Self.off(for: "blocked"))
-        try self.send("apply --source git --prune", [:], "rollout_percentage: 100")
-        #expect(try self.served("ana") == [true])
+    @Test(
+        arguments: [
+            "rules: ['pilot: segment pilots -> on']",
+            "rules: ['pilot: segment pilots -> on', 'stop: segment blocked -> off']",
+            "rules: ['stop: segment blocked -> off'], targets: [{variation: 'on', values: [ana]}]",
+        ],
+        ["", "--source git"]
+    )
+    func aBlocklistThatTheFilesLackHoldsToo(fields: String, options: String) throws {
+        let commit = { try self.send("apply \(options)", ["pilots": ["ana"]], $0) }
+        try self.admin.run("segment add blocked bob")
+        _ = try commit("rules: ['stop: segment blocked -> off', 'pilot: segment pilots -> on']")
+        try self.admin.run("segment add blocked ana")
+        #expect(try commit(fields).error.contains(#"no longer be off for "ana""#))
+        try self.admin.run("flag update pay --remove-rule stop")
+        #expect(try commit(fields).status == 0)
+    }
+
+    @Test(arguments: ["segment add blocked ana", "segment put pilots --exclude ana"])
+    func aStopOutlastsTheFilesThatWait(stop: String) throws {
+        let commit = { (options: String, blocked: String, pilots: String) in
+            let rules = "rules: ['segment \(blocked) -> off', 'segment \(pilots)']"
+            return try self.send("apply \(options)", [blocked: ["bob"], pilots: ["ana"]], rules)
+        }
+        _ = try commit("--source git", "blocked", "pilots")
+        #expect(try commit("--source git --at 1h", "fraud", "beta").status == 0)
+        #expect(try self.admin.command(stop).error.contains("this stops change set"))
+        self.admin.cluster.skip(.seconds(3_601))
+        #expect(try self.served("ana") == [false])
+    }
+
+    @Test func aBlockOutlastsTheTesterOfFilesThatWait() throws {
+        try self.block("--source git")
+        let fields = Self.off(for: "blocked") + ", targets: [{variation: 'on', values: [eva]}]"
+        try self.send("apply --source git --at 1h", ["blocked": ["bob"]], fields)
+        #expect(try !self.admin.command("segment add blocked zoe").error.contains("this stops"))
+        #expect(try self.admin.command("segment add blocked eva").error.contains("this stops"))
+    }
+
+    @Test func aTesterWhoJoinsABlocklistIsNamed() throws {
+        try self.block("")
+        try self.admin.run("flag on pay --user vera")
+        let warnings = try self.admin.command("segment add blocked eva vera").error
+        #expect(warnings.contains(#"flag pay stays on for "vera","#), "\(warnings)")
+    }
+
+    @Test func filesNameTheScheduledEditOfAListThatTheyAbandon() throws {
+        try self.send("apply", ["blocked": ["bob"]], Self.off(for: "blocked"))
+        let id = try self.admin.run("segment add blocked ana --at 1h")["id"]
+        let warnings = try self.send("apply", ["fraud": ["bob"]], Self.off(for: "fraud")).error
+        #expect(warnings.contains("change set \(id),") && warnings.contains("no longer names"))
     }
 
     @Test(arguments: ["", "--source git"])

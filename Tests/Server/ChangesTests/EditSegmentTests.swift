@@ -160,6 +160,12 @@ struct EditSegmentTests {
         )
     }
 
+    @Test func otherExclusionsNameThoseThatTheyEnd() throws {
+        try self.admin.run("segment put beta --exclude ana")
+        let warnings = try self.admin.command("segment put beta --exclude eva").error
+        #expect(warnings.contains("ends the exclusion from segment beta for ana"))
+    }
+
     @Test func aRemovalFallsWithTheMovedScheduleThatMakesItsList() throws {
         let first = try self.admin.run("segment add beta u1 u2 --at 48h")["id"]
         try self.admin.run("segment remove beta u1 --at 48h")

@@ -50,20 +50,68 @@ struct WaitingListTests {
     }
 
     @Test(arguments: [
-        (["segment add beta c", "segment remove beta c"], "add beta c d", "c", ["a", "b"]),
-        (["segment put beta --exclude c"], "add beta c d", "c", ["a", "b"]),
-        (["segment remove beta a", "segment add beta a"], "remove beta a b", "a", ["a", "b"]),
+        ("add beta c d", ["add beta c", "remove beta c"], "c", ["a", "b", "d"]),
+        ("add beta c d", ["put beta --exclude c"], "c", ["a", "b", "d"]),
+        ("remove beta a b", ["remove beta a", "add beta a"], "a", ["a"]),
+        ("add beta c", ["add beta c", "remove beta c"], "c", ["a", "b"]),
     ])
-    func theOppositeEditStopsItAndIsNamed(
-        commands: [String],
+    func theLatestDecisionAboutAnIDHolds(
         edit: String,
+        commands: [String],
         id: String,
         rest: [String]
     ) throws {
         try self.admin.run("segment \(edit) --at 1h")
-        let warnings = try commands.map { try self.admin.command($0).error }
-        #expect(warnings.last?.contains("the opposite for \(id))") == true, "\(warnings)")
+        let warnings = try commands.map { try self.admin.command("segment \($0)").error }
+        #expect(warnings.last?.contains("the opposite for \(id)") == true, "\(warnings)")
         #expect(try self.members(after: 1) == rest)
+    }
+
+    @Test(arguments: ["", "--propose"]) func anEndIsScheduledBeforeItsStart(option: String) throws {
+        try self.admin.run("segment remove beta c --at 1h")
+        let start = try self.author.run("segment add beta c \(option)")["id"]
+        if !option.isEmpty { try self.reviewer.run("proposal approve \(start) --yes") }
+        #expect(try self.members() == ["a", "b", "c"] && self.members(after: 1) == ["a", "b"])
+    }
+
+    @Test(arguments: [(0, "3h", "after"), (1, "30m", "before")])
+    func aMovePastTheOppositeEditSaysSo(moved: Int, time: String, order: String) throws {
+        let ids = try ["add beta c --at 1h", "remove beta c --at 2h"].map {
+            try self.admin.run("segment \($0)")["id"]
+        }
+        let warnings = try self.admin.command("schedule move \(ids[moved]) --at \(time)").error
+        #expect(warnings.contains("now runs \(order) change set \(ids[1 - moved])"), "\(warnings)")
+    }
+
+    @Test(arguments: [0, 17_000], [true, false])
+    func theEndOfAnExclusionKeepsOtherEdits(count: Int, isExclusionFirst: Bool) throws {
+        if count > 0 { try self.fill(count) }
+        try self.admin.run("segment put beta --exclude b --at \(isExclusionFirst ? 10 : 30)m")
+        try self.admin.run("segment remove beta a --at 20m")
+        let plan = try self.admin.output("segment put beta --at 40m -o table", ["--exclude", ""])
+        #expect(plan.contains("excluded") && !plan.contains("included"), "\(plan)")
+        #expect(try self.members(after: 1) == ["b"])
+        #expect(try self.admin.run("segment get beta")["excluded"].array.isEmpty)
+    }
+
+    @Test func todaysIDsForALaterTimeReplaceAnEarlierEdit() throws {
+        try self.admin.run("segment add beta c --at 10m")
+        try self.admin.run("segment put beta --include a,b --at 20m")
+        #expect(try self.members(after: 1) == ["a", "b"])
+    }
+
+    @Test func aFileNamesTheScheduleThatRemovesItsID() throws {
+        let id = try self.admin.run("segment remove beta a --at 1h")["id"]
+        let file = "segments: [{key: beta, included: [a, b]}]"
+        let warnings = try self.admin.command("apply -f - --source git", input: file).error
+        #expect(warnings.contains("change set \(id) will still remove a"))
+    }
+
+    @Test func anIDThatIsAddedEarlyStopsNoFiles() throws {
+        let file = "segments: [{key: beta, included: [a, b, c, d]}]"
+        try self.admin.command("apply -f - --source git --at 1h", input: file)
+        try self.admin.run("segment add beta c")
+        #expect(try self.members(after: 1) == ["a", "b", "c", "d"])
     }
 
     @Test func anIDThatItOnlyRestatesIsLeftToOthers() throws {
@@ -118,6 +166,26 @@ struct WaitingListTests {
         #expect(try self.members(after: 2) == ["a", "c", "d", "e", "f", "g"])
     }
 
+    @Test func aFileMakesNoScheduledEditEarly() throws {
+        try self.admin.run("segment add beta c --at 1h")
+        let file = "segments: [{key: beta, included: [a, b, c]}]"
+        let answer = try self.admin.command("apply -f - -o json", input: file).json
+        #expect(try answer["drift"].each("cause") == ["scheduled"] && self.members() == ["a", "b"])
+    }
+
+    @Test func aSourceNamesTheCancelledEditThatItCountedOn() throws {
+        let commit = { (ids: String, options: String) in
+            let file = "segments: [{key: beta, included: [\(ids)]}]"
+            return try self.admin.command("apply -f - --source git \(options)", input: file).error
+        }
+        _ = try commit("a, b", "")
+        let id = try self.admin.run("segment add beta c --at 1h")["id"]
+        _ = try commit("a, b, c", "--at 2h")
+        try self.admin.run("schedule cancel \(id)")
+        let warnings = try commit("a, b, c", "")
+        #expect(warnings.contains("change set \(id)"), "\(warnings)")
+    }
+
     @Test(.fullSize) func aPlanBuildsOnALimitedNumberOfIDs() throws {
         try self.fill(FlagsLimits.listedEntriesMax - 2_000)
         var store = try self.admin.cluster.store()
@@ -138,57 +206,64 @@ struct WaitingListTests {
         #expect(outlook.isCutShort && (45..<all.count).contains(outlook.sets.count))
     }
 
-    /// Schedules run in the order of their times, and those that no answer has stopped run with all their IDs.
+    /// Schedules run in the order of their times, without the IDs that somebody has decided otherwise since.
     @Test func randomEditsDoWhatTheirAnswersSay() throws {
         var random = SeededGenerator(seed: PropertyCases.seed("waiting lists"))
         for _ in 0..<PropertyCases.count(6) { try Self().play(&random) }
     }
 
+    private struct Edit {
+        let hour: Int
+        let adds: Bool
+        var ids: Set<String>
+        var id = JSON.null
+        /// The IDs for which it had nothing to do when it was scheduled.
+        var awaited: Set<String> = []
+
+        func apply(to list: inout Set<String>) {
+            list = self.adds ? list.union(self.ids) : list.subtracting(self.ids)
+        }
+    }
+
     private func play(_ random: inout SeededGenerator) throws {
-        typealias Edit = (id: JSON, hour: Int, adds: Bool, ids: Set<String>)
-        func apply(_ edit: Edit, to list: inout Set<String>) {
-            list = edit.adds ? list.union(edit.ids) : list.subtracting(edit.ids)
-        }
         var (list, waiting, script): (Set<String>, [Edit], [String]) = (["a", "b"], [], [])
-        for hour in Array(1...12).shuffled(using: &random) {
-            let ids = Set(
-                (0...random.below(2)).map { _ in random.pick(["a", "b", "c", "d", "e"]) }
-            )
-            var edit: Edit = (.null, hour, random.below(2) == 0, ids)
-            let words =
-                "segment \(edit.adds ? "add" : "remove") beta \(ids.sorted().joined(separator: " "))"
-            let choice = random.below(5)
-            if choice == 0, !waiting.isEmpty {
-                script.append(
-                    "schedule cancel \(waiting.remove(at: random.below(waiting.count)).id)"
-                )
-            } else {
-                script.append(choice < 3 ? words : "\(words) --at \(hour)h")
-            }
-            let answer = try self.admin.command(script[script.count - 1] + " -o json")
-            try self.admin.cluster.settle()
-            if script.last == words {
-                let before = list
-                apply(edit, to: &list)
-                let changed = before.symmetricDifference(list)
-                let stops = try answer.json["warnings"].array.map(\.string)
-                waiting.removeAll { other in
-                    let isStopped = stops.contains { $0.contains("stops change set \(other.id),") }
-                    let isOpposite = other.adds != edit.adds && !other.ids.isDisjoint(with: changed)
-                    #expect(isOpposite || !isStopped, "\(script)")
-                    return isStopped
-                }
-            } else if choice >= 3 {
-                var then = list
-                for other in waiting where other.hour < hour { apply(other, to: &then) }
-                edit.ids = ids.filter {
-                    list.contains($0) != edit.adds || then.contains($0) != edit.adds
-                }
-                edit.id = try answer.json["id"]
-                if !edit.ids.isEmpty { waiting = (waiting + [edit]).sorted { $0.hour < $1.hour } }
-            }
+        func run(_ command: String) throws -> JSON {
+            script.append(command)
+            defer { try? self.admin.cluster.settle() }
+            return try self.admin.run(command)
         }
-        for edit in waiting { apply(edit, to: &list) }
+        for hour in Array(1...12).shuffled(using: &random) {
+            let ids = Set((0...random.below(2)).map { _ in random.pick(["a", "b", "c", "d"]) })
+            var edit = Edit(hour: hour, adds: random.below(2) == 0, ids: ids)
+            let words = ["segment", edit.adds ? "add" : "remove", "beta"] + ids.sorted()
+            switch random.below(6) {
+            case 0 where !waiting.isEmpty:
+                _ = try run("schedule cancel \(waiting.remove(at: random.below(waiting.count)).id)")
+            case 0...3:
+                let warnings = try run(words.joined(separator: " "))["warnings"].array.map(\.string)
+                let before = list
+                edit.apply(to: &list)
+                for index in waiting.indices {
+                    let other = waiting[index]
+                    let lost = before.symmetricDifference(list).subtracting(other.awaited)
+                        .filter { other.adds != edit.adds && other.ids.contains($0) }
+                    let isTold = warnings.contains {
+                        $0.contains("change set \(other.id),") && $0.contains("the opposite")
+                    }
+                    #expect(isTold == !lost.isEmpty, "\(script)")
+                    waiting[index].ids.subtract(lost)
+                }
+            default:
+                var then = list
+                for other in waiting where other.hour < hour { other.apply(to: &then) }
+                if edit.adds { edit.ids.subtract(list.intersection(then)) }
+                edit.awaited = ids.filter { list.contains($0) == edit.adds }
+                edit.id = try run(words.joined(separator: " ") + " --at \(hour)h")["id"]
+                waiting = (waiting + [edit]).sorted { $0.hour < $1.hour }
+            }
+            waiting.removeAll(where: \.ids.isEmpty)
+        }
+        for edit in waiting { edit.apply(to: &list) }
         #expect(try self.members(after: 12) == list.sorted(), "\(script)")
     }
 }

@@ -71,9 +71,10 @@ extension FlagStore {
         guard let waiting = self.claims(of: organization) else { return [] }
         let own = Claims(of: change.parts.lazy.filter(\.isAllowed)).joined
         var conflicts = change.conflictsAfterSteps
-        for (id, conflict) in self.conflicts(in: organization, with: change.effects) {
-            conflicts[id] = conflict
-        }
+        let consequences = self.consequences(in: organization, of: change.effects)
+        for (id, conflict) in consequences.conflicts { conflicts[id] = conflict }
+        let merged = Dictionary(consequences.merged.map { ($0.set.id, $0) }) { $1 }
+        let abandoned = change.effects.abandonedSegments
         let unmerged =
             change.outlook?.conflicts(in: organization, with: change.effects) ?? Set(conflicts.keys)
         let dependents = self.dependents(stoppedWith: conflicts.keys, of: organization)
@@ -83,6 +84,11 @@ extension FlagStore {
             else { return nil }
             let set = stored.set
             var name: Phrase { stored.set.name(show: show) }
+            if stored.isSegmentPatch, conflicts[id] == nil, let list = stored.parts.first?.object,
+                let flag = abandoned[list]
+            {
+                return .editsAbandonedList(name, list.phrase, flag)
+            }
             if let mine = change.at, let theirs = set.at {
                 if let reminder = change.reminders[id] { return reminder }
                 let isCarried =
@@ -117,6 +123,9 @@ extension FlagStore {
             guard let conflict = conflicts[id] else {
                 guard change.at == nil, change.proposer == nil else { return change.reminders[id] }
                 if let object = dependents[id] { return .stopsSchedule(name, object.phrase) }
+                if let ids = merged[id]?.ids(leftOutSince: stored) {
+                    return .leavesOutIDs(name, ids)
+                }
                 if let reminder = change.reminders[id] { return reminder }
                 if self.addsException(change.effects, against: stored) {
                     return .exceptionHolds(name)
@@ -200,6 +209,33 @@ extension FlagStore {
     }
 }
 
+extension [Effect] {
+    /// The segments that a flag no longer names, each with such a flag.
+    fileprivate var abandonedSegments: [ChangedObject: FlagKey] {
+        var segments: [ChangedObject: FlagKey] = [:]
+        for case .flag(let row) in self {
+            let kept = row.after.targeting.segmentKeys
+            for key in row.before?.targeting.segmentKeys ?? [] where !kept.contains(key) {
+                segments[ChangedObject(.segment, key, in: row.environment.environment)] =
+                    row.after.key
+            }
+        }
+        return segments
+    }
+}
+
+extension StoredChangeSet {
+    /// The IDs that a merge has taken out of its patch; `nil` if it has none.
+    fileprivate func ids(leftOutSince earlier: StoredChangeSet) -> String? {
+        guard let old = SegmentPatch(earlier.parts), let new = SegmentPatch(self.parts) else {
+            return nil
+        }
+        let kept = IDSet(new.added + new.removed)
+        return (old.added + old.removed).filter { !kept.contains($0) }
+            .shortList { TextRules.abridged($0) }
+    }
+}
+
 extension ChangeSet {
     func name(show: (Timestamp) -> Phrase) -> Phrase {
         self.at.map { .scheduledSet(self.id, self.author, show($0)) }
@@ -217,6 +253,14 @@ extension Phrase {
         en: "{0} still runs, and was planned with the change of {2} in change set {1}: check it",
         es:
             "{0} aún se ejecuta, y se planeó con el cambio de {2} en el conjunto de cambios {1}: revísalo"
+    )
+    fileprivate static let leavesOutIDs = Phrase(
+        en: "{0} would do the opposite for {1}: it now runs only for its other IDs",
+        es: "{0}, haría lo contrario con {1}: ahora se ejecuta solo con sus demás ID"
+    )
+    fileprivate static let editsAbandonedList = Phrase(
+        en: "{0} edits {1}, which flag {2} no longer names: it will not change that flag",
+        es: "{0}, edita {1}, que el flag {2} ya no nombra: no cambiará ese flag"
     )
     fileprivate static let unblocks = Phrase(en: "this unblocks {0}", es: "esto desbloquea {0}")
     fileprivate static let nextStepOf = Phrase(

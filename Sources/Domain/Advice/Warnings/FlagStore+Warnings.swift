@@ -26,6 +26,18 @@ extension FlagStore {
             + self.inversionWarnings(about: command) + self.protectionWarnings(about: command)
             + self.pauseWarnings(about: command) + command.patternWarnings.prefix(Self.warningsMax)
         return others + self.percentageWarnings(about: command) + ofRules
+            + self.exclusionWarnings(about: command)
+    }
+
+    /// The exclusions that a new version of a segment lacks.
+    private func exclusionWarnings(about command: Command) -> [Phrase] {
+        guard case .putSegment(let place, let segment) = command,
+            let old = self.segment(place, segment.key)?.definition.excluded, old != segment.excluded
+        else { return [] }
+        let kept = IDSet(segment.excluded)
+        let ended = old.filter { !kept.contains($0) }
+        guard !ended.isEmpty else { return [] }
+        return [.endsExclusion(segment.key, ended.shortList { TextRules.abridged($0) })]
     }
 
     /// What a change names that its organization does not have, so that it reaches nobody.

@@ -117,6 +117,10 @@ extension Phrase {
         en: "bandera schedule cancel {0}",
         es: "bandera schedule cancel {0}"
     )
+    static let endsExclusion = Phrase(
+        en: "this ends the exclusion from segment {0} for {1}",
+        es: "esto termina la exclusión del segmento {0} para {1}"
+    )
     static let editsCombined = Phrase(
         en: "{1} is also edited by {0}: the additions and removals of both will be kept",
         es: "{0}, también edita {1}: se conservará lo que ambos añadan y quiten"

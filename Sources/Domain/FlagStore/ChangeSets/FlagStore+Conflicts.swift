@@ -52,7 +52,7 @@ extension FlagStore {
     ///
     /// Scheduled sets do not conflict with each other: 25 % on Monday and 50 % on Tuesday is one plan. A
     /// set prepares the way for a reviewed one only if it is approved, or was in the plan that reviewers saw.
-    private func consequences(
+    package func consequences(
         in organization: String,
         of effects: [Effect]
     ) -> (conflicts: [(id: Revision, conflict: ChangeConflict)], merged: [StoredChangeSet]) {
@@ -69,6 +69,8 @@ extension FlagStore {
         }.map {
             (change: $0, dependents: self.flags(dependingOn: [$0.object], in: organization))
         }
+        let lists = changes.filter { merges && $0.key.kind == .segment }.values
+            .sorted { $0[0].revision < $1[0].revision }
         var merge = WaitingMerge(in: self)
         var merged: [StoredChangeSet] = []
         let order = waiting.keys.map {
@@ -81,6 +83,11 @@ extension FlagStore {
                 let claims = merges ? waiting[id]?.joined : waiting[id]
             else { return nil }
             let set = stored.set
+            for list in lists where set.source == ChangeSet.fileSource {
+                if let conflict = self.conflict(ofFiles: stored, claims, with: list, &merge) {
+                    return (id, conflict)
+                }
+            }
             let isReviewed = set.isReviewed
             // The smaller side is searched, so that neither a large set nor many sets cost much.
             let objects =

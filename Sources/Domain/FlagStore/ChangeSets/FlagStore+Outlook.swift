@@ -3,6 +3,15 @@ package import Flags
 
 /// The state that a schedule starts from: a flag that is activated on Monday can be paused on Tuesday.
 package struct Outlook: Sendable {
+    /// A set that has run.
+    private struct Run {
+        let set: ChangeSet
+        let changes: [ChangedObject: [Alteration]]
+        let result: SharedStore
+        /// The merge of its changes into the sets that were planned without it.
+        var merge: WaitingMerge
+    }
+
     /// A copy of the state after the earlier schedules, as if they were approved.
     package private(set) var shared: SharedStore
     /// Those schedules in the order in which they run, each with the first object that it contributes.
@@ -12,9 +21,7 @@ package struct Outlook: Sendable {
     private let origin: SharedStore
     /// The parts that have run; each needs a revision of its own, which is also the ID of a release.
     private var count: UInt64 = 0
-    /// The sets that have run, each with the merge of its changes into those that were planned without it.
-    private var runs:
-        [(set: ChangeSet, changes: [ChangedObject: [Alteration]], merge: WaitingMerge)] = []
+    private var runs: [Run] = []
     private var budget = MergeBudget()
     /// The IDs that patches have stored again, also those that are left out for it.
     private var storedIDs = 0
@@ -70,9 +77,23 @@ package struct Outlook: Sendable {
 
     /// A part that was written in the present state, as it will run after the earlier schedules.
     package func rebased(_ part: ChangePart, source: String) -> ChangePart {
-        guard part.basedOn != nil, source.isEmpty, !self.sets.isEmpty,
-            let command = try? self.store.rebased(part.command, since: self.present)
-        else { return ChangePart(part.command) }
+        guard part.basedOn != nil, source.isEmpty, !self.sets.isEmpty else {
+            return ChangePart(part.command)
+        }
+        guard part.object.kind == .segment, !self.runs.isEmpty else {
+            let command = try? self.store.rebased(part.command, since: self.present, by: nil)
+            return ChangePart(command ?? part.command)
+        }
+        // One schedule after the other, as the state machine does.
+        let whole = Claims(of: [part]).object(of: part)
+        var (command, before) = (part.command, self.origin)
+        for run in self.runs {
+            defer { before = run.result }
+            guard run.changes[whole] != nil else { continue }
+            command =
+                (try? run.result.store.rebased(command, since: before.store, by: run.set))
+                ?? command
+        }
         return ChangePart(command)
     }
 
@@ -142,7 +163,12 @@ package struct Outlook: Sendable {
         self.count += UInt64(parts.count)
         if self.present.rules.mergesWaitingChanges {
             self.runs.append(
-                (set, all.alterations(joiningSegments: true), WaitingMerge(in: run.store))
+                Run(
+                    set: set,
+                    changes: all.alterations(joiningSegments: true),
+                    result: self.shared,
+                    merge: WaitingMerge(in: run.store)
+                )
             )
         }
         return all

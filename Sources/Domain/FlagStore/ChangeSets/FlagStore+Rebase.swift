@@ -7,10 +7,11 @@ extension FlagStore {
     ///
     /// A set that would become invalid, or exceed the limits of change sets, is stopped with a conflict.
     mutating func rebaseSchedules(
-        of organization: String,
-        after effects: [Effect],
+        after set: ChangeSet,
+        with effects: [Effect],
         since before: FlagStore
     ) -> [Effect] {
+        let organization = set.organization
         guard let waiting = self.changeSets.claims[organization] else { return [] }
         let changes = Dictionary(grouping: effects.compactMap(Alteration.init), by: \.object)
         let countsGrowth = self.rules.limitsRebasedSchedules
@@ -29,7 +30,7 @@ extension FlagStore {
                 var bytes = Int(stored.set.bytes)
                 for var part in parts {
                     if part.basedOn != nil, let change = changes[part.object]?.last {
-                        let command = try? self.rebased(part.command, since: before)
+                        let command = try? self.rebased(part.command, since: before, by: set)
                         let growth = countsGrowth ? command?.growth(since: part.command) ?? 0 : 0
                         bytes = max(0, bytes + growth)
                         guard let command, bytes <= ChangeSetLimits.bytesMax,
@@ -56,7 +57,13 @@ extension FlagStore {
     }
 
     /// A command that makes the same edit in this state as in `before`; throws if its result is invalid.
-    func rebased(_ command: Command, since before: FlagStore) throws(FlagsError) -> Command {
+    ///
+    /// - Parameter set: the one that has led to this state; `nil` for several.
+    func rebased(
+        _ command: Command,
+        since before: FlagStore,
+        by set: ChangeSet?
+    ) throws(FlagsError) -> Command {
         switch command {
         case .updateFlag(let environment, let key, var patch):
             guard let base = before.flag(environment, key)?.flag,
@@ -66,7 +73,10 @@ extension FlagStore {
             _ = try patch.applied(to: flag, at: self.evaluationLevel)
             return .updateFlag(environment, key, patch)
         case .putSegment(let environment, var segment):
-            guard let base = before.segment(environment, segment.key)?.definition, base != segment,
+            // A segment that is scheduled as it is today takes back earlier versions, but no IDs that join or leave.
+            let keepsIDs = self.rules.mergesWaitingChanges && set?.source == ChangeSet.listSource
+            guard let base = before.segment(environment, segment.key)?.definition,
+                base != segment || keepsIDs,
                 let current = self.segment(environment, segment.key)?.definition
             else { return command }
             segment.rebase(from: base, to: current)
@@ -86,7 +96,7 @@ extension Command {
         switch self {
         case .updateFlag(_, _, let patch): patch.sizeInBytes
         case .putSegment(_, let segment): segment.sizeInBytes + segment.description.utf8.count
-        default: 0
+        default: self.segmentPatch?.sizeInBytes ?? 0
         }
     }
 }

@@ -144,6 +144,8 @@ extension ChangeSet {
     package static let switchSource = "switch"
     /// The source of the sets that add IDs to a segment, or remove them.
     package static let listSource = "list"
+    /// The source of the sets that apply files.
+    package static let fileSource = "apply"
     /// The source of promotions.
     package static let promotionSource = "promote"
 

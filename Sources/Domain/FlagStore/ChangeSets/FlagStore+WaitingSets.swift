@@ -53,7 +53,7 @@ extension FlagStore {
         let author = try self.stamp(under: Mandate(of: set), reason: set.reason, stamp)
         let before = self
         let effects = try self.run(stored, as: author, isApproved: set.isApproved)
-        return effects + self.rebaseSchedules(of: set.organization, after: effects, since: before)
+        return effects + self.rebaseSchedules(after: set, with: effects, since: before)
     }
 
     /// By the leader: runs a set whose time has come, or raises an alert that says why not.

@@ -33,7 +33,9 @@ struct MergeBudget: Sendable {
     }
 
     /// For a patch, whose IDs are only looked up.
-    mutating func spend(on patch: SegmentPatch) -> Bool { self.spend(patch.count / 16, fixed: 1) }
+    mutating func spend(on patch: SegmentPatch) -> Bool {
+        self.spend((patch.count + patch.awaited.count) / 16, fixed: 1)
+    }
 
     /// For a patch that is applied to a list with some IDs.
     mutating func spend(searching count: Int) -> Bool { self.spend(count / 8, fixed: 1) }

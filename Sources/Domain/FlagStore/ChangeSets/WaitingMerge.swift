@@ -49,9 +49,8 @@ struct WaitingMerge: Sendable {
         {
             let (set, parts) = (stored.set, own[object] ?? [])
             if let patch = SegmentPatch(parts) {
-                merged[object] = parts
-                guard !ofSchedule else { continue }
-                conflicts += self.conflicts(of: patch, in: set, with: changes)
+                merged[object] =
+                    ofSchedule ? parts : self.parts(parts, of: patch, after: changes, &conflicts)
                 continue
             }
             let refusals = self.budget.refusals
@@ -94,31 +93,43 @@ struct WaitingMerge: Sendable {
         }
     }
 
-    /// The conflict of a patch with changes that remove its segment, or do the opposite for one of its IDs.
-    private mutating func conflicts(
+    /// The parts of a patch without the IDs that changes have decided otherwise; a conflict if no ID or no segment is left.
+    private mutating func parts(
+        _ parts: [ChangePart],
         of patch: SegmentPatch,
-        in set: ChangeSet,
-        with changes: [Alteration]
-    ) -> [ChangeConflict] {
-        let object = changes[0].object
-        if self.differences[object] == nil {
-            let (before, after) = self.versions(around: changes, in: patch.environment)
-            let keys = Set(changes.map(\.storedSubject))
-            self.differences[object] =
-                before.isDivided && after.isDivided
-                ? ListDifference(from: before.excerpt(of: keys), to: after.excerpt(of: keys))
-                : ListDifference(from: before, to: after)
-        }
+        after changes: [Alteration],
+        _ conflicts: inout [ChangeConflict]
+    ) -> [ChangePart] {
+        let difference = self.difference(by: changes, in: patch.environment)
         var conflict = changes.conflict
-        guard self.differences[object]?.root.map(patch.fits) == true else { return [conflict] }
-        conflict.isBeyondMergeLimit = !self.budget.spend(on: patch)
-        guard !conflict.isBeyondMergeLimit else { return [conflict] }
-        if let id = self.differences[object]?.opposite(in: patch) {
-            conflict.entry = id
-            return [conflict]
+        if difference.root.map(patch.fits) == true {
+            conflict.isBeyondMergeLimit = !self.budget.spend(on: patch)
+            if !conflict.isBeyondMergeLimit {
+                let opposites = difference.opposites(in: patch)
+                guard let first = opposites.first else { return parts }
+                conflict.entry = first
+                if opposites.count < patch.count {
+                    let ids = IDSet(opposites)
+                    return parts.compactMap { $0.command.segmentPatch?.without(ids) }
+                        .map { ChangePart($0.command) }
+                }
+            }
         }
-        if set.at != nil { self.differences[object]?.subtract(patch) }
-        return []
+        conflicts.append(conflict)
+        return parts
+    }
+
+    /// What changes have done to the IDs of their segment.
+    mutating func difference(by changes: [Alteration], in place: EnvironmentID) -> ListDifference {
+        if let known = self.differences[changes[0].object] { return known }
+        var (before, after) = self.versions(around: changes, in: place)
+        if before.isDivided, after.isDivided {
+            let keys = Set(changes.map(\.storedSubject))
+            (before, after) = (before.excerpt(of: keys), after.excerpt(of: keys))
+        }
+        let difference = ListDifference(from: before, to: after)
+        self.differences[changes[0].object] = difference
+        return difference
     }
 
     /// The parts for a flag after its changes; `nil` if they conflict.
@@ -283,7 +294,8 @@ struct WaitingMerge: Sendable {
         else { return nil }
         let merge = SegmentMerge(mine: own, theirs: other, base: common)
         let added = merge.merged.included.count - other.included.count
-        guard merge.overlap == .none, added <= 0 || count + added <= FlagsLimits.listedEntriesMax,
+        guard merge.overlap != .conflict,
+            added <= 0 || count + added <= FlagsLimits.listedEntriesMax,
             let root = theirs.root,
             let new = try? merge.merged.changes(in: place, isExcerpt: isExcerpt, { theirs[$0] }),
             // An ID that somebody has put into another part would move to one that the excerpt lacks.

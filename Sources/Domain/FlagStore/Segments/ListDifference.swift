@@ -1,11 +1,11 @@
 internal import Flags
 
-/// What one change has done to the IDs of a segment, as far as it can contradict a waiting patch.
+/// What one change has done to the IDs of a segment, as far as it can contradict a waiting set.
 struct ListDifference: Sendable {
     /// The segment afterwards, without its parts; `nil` if it was removed.
     let root: SegmentDefinition?
-    private var joined: IDSet
-    private var left: IDSet
+    private let joined: IDSet
+    private let left: IDSet
     private let excluded: IDSet
 
     init(from before: SegmentVersion, to after: SegmentVersion) {
@@ -20,15 +20,18 @@ struct ListDifference: Sendable {
         self.excluded = new(now?.excluded, since: old?.excluded)
     }
 
-    /// The first ID for which a patch would take the change back.
-    func opposite(in patch: SegmentPatch) -> String? {
-        patch.added.first { self.left.contains($0) || self.excluded.contains($0) }
-            ?? patch.removed.first(where: self.joined.contains)
+    var addsMembers: Bool { !self.joined.isEmpty }
+    var addsExclusions: Bool { !self.excluded.isEmpty }
+
+    func hasJoined(_ id: Value) -> Bool {
+        if case .string(let text) = id { self.joined.contains(text) } else { false }
     }
 
-    /// Forgets what a scheduled patch would have done anyway, which later ones were planned on.
-    mutating func subtract(_ patch: SegmentPatch) {
-        for id in patch.added where !self.joined.isEmpty { self.joined.remove(id) }
-        for id in patch.removed where !self.left.isEmpty { self.left.remove(id) }
+    /// The IDs for which a patch would take the change back, although its author has not expected that.
+    func opposites(in patch: SegmentPatch) -> [String] {
+        let awaited = IDSet(patch.awaited)
+        return patch.added.filter {
+            self.excluded.contains($0) || self.left.contains($0) && !awaited.contains($0)
+        } + patch.removed.filter { self.joined.contains($0) && !awaited.contains($0) }
     }
 }

@@ -185,6 +185,11 @@ extension Segment {
         return whole
     }
 
+    /// The change that states it as it is, which as a schedule takes back earlier ones.
+    package func restatement(in environment: EnvironmentID) -> ChangePart {
+        ChangePart(.putSegment(environment, self.definition), basedOn: self.revision)
+    }
+
     /// The changes that remove its parts, once it no longer names them.
     package func partRemovals(
         in environment: EnvironmentID,

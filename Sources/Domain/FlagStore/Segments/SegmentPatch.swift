@@ -19,7 +19,7 @@ extension SegmentPatch {
     }
 
     private static var lists: [WritableKeyPath<SegmentPatch, [String]>] {
-        [\.added, \.removed, \.readmitted]
+        [\.added, \.removed, \.readmitted, \.awaited]
     }
 
     /// The number of its IDs.
@@ -46,10 +46,10 @@ extension SegmentPatch {
                 (count, bytes) = (count + 1, bytes + id.utf8.count + 3)
             }
         }
-        return pieces.map {
-            ChangePart(.tenancy(TenancyCommand(kind: .patchSegment($0))), basedOn: basis)
-        }
+        return pieces.map { ChangePart($0.command, basedOn: basis) }
     }
+
+    var command: Command { .tenancy(TenancyCommand(kind: .patchSegment(self))) }
 
     /// The changes of stored segments that make it, each based on the revision that it replaces.
     package func changes(_ lookup: (String) -> Segment?) throws(FlagsError) -> [ChangePart] {
@@ -76,6 +76,18 @@ extension SegmentPatch {
             guard let present = lookup(wanted.key), wanted != present.definition else { return nil }
             return ChangePart(.putSegment(self.environment, wanted), basedOn: present.revision)
         }
+    }
+
+    /// The patch without some IDs.
+    func without(_ ids: IDSet) -> SegmentPatch {
+        var patch = self
+        for list in Self.lists { patch[keyPath: list].removeAll(where: ids.contains) }
+        return patch
+    }
+
+    /// About its bytes in the log.
+    var sizeInBytes: Int {
+        Self.lists.flatMap { self[keyPath: $0] }.reduce(0) { $0 + $1.utf8.count + 3 }
     }
 
     /// Whether the IDs of a segment are of the same attribute.

@@ -1973,6 +1973,9 @@ package struct SegmentPatch: Hashable, Sendable {
     package var removed: [String]
     /// Those of `added` whose exclusion ends; other exclusions stay.
     package var readmitted: [String]
+    /// Those of `added` and `removed` for which the author expects the opposite edit first,
+    /// such as the start of a trial.
+    package var awaited: [String]
 
     package init(
         environment: EnvironmentID,
@@ -1980,7 +1983,8 @@ package struct SegmentPatch: Hashable, Sendable {
         attribute: String = "",
         added: [String] = [],
         removed: [String] = [],
-        readmitted: [String] = []
+        readmitted: [String] = [],
+        awaited: [String] = []
     ) {
         self.environment = environment
         self.key = key
@@ -1988,6 +1992,7 @@ package struct SegmentPatch: Hashable, Sendable {
         self.added = added
         self.removed = removed
         self.readmitted = readmitted
+        self.awaited = awaited
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -1995,6 +2000,7 @@ package struct SegmentPatch: Hashable, Sendable {
         lhs.environment == rhs.environment && lhs.key.isSame(as: rhs.key)
             && lhs.attribute.isSame(as: rhs.attribute) && lhs.added.isSame(as: rhs.added)
             && lhs.removed.isSame(as: rhs.removed) && lhs.readmitted.isSame(as: rhs.readmitted)
+            && lhs.awaited.isSame(as: rhs.awaited)
     }
 }
 

@@ -793,6 +793,8 @@ extension SegmentPatch: WireStruct {
         message.removed = arena.strings(self.removed)
         message.n_readmitted = self.readmitted.count
         message.readmitted = arena.strings(self.readmitted)
+        message.n_awaited = self.awaited.count
+        message.awaited = arena.strings(self.awaited)
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__SegmentPatch>) throws(WireError) {
@@ -808,7 +810,8 @@ extension SegmentPatch: WireStruct {
                 raw.readmitted,
                 max: 32768,
                 "readmitted"
-            )
+            ),
+            awaited: try readIdentifiers(raw.n_awaited, raw.awaited, max: 32768, "awaited")
         )
     }
 }

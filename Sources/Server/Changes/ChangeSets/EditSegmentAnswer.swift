@@ -55,15 +55,10 @@ extension EditSegmentRequest: ChangeSetRequest {
         } catch {
             throw .invalid(error.phrase)
         }
-        var stored = made
         if context.store.cluster.format >= FormatLevel.fifth {
-            // It does the same if the earlier schedules are cancelled.
-            let today = { present.store.segment(place, $0) }
-            var start = today(self.key)?.definition.joined(today) ?? segment
-            if today(self.key) == nil { (start.included, start.excluded) = ([], []) }
-            if !self.terms.at.isEmpty, start.field == attribute {
-                stored = self.patch(of: ids, in: place, for: [segment, start])
-            }
+            let stored =
+                self.terms.at.isEmpty
+                ? made : self.schedule(of: ids, as: made, for: segment, present)
             draft.writes = []
             if stored.count > 0 || known == nil {
                 draft.patch = stored.parts(basedOn: self.terms.basedOn)
@@ -81,12 +76,7 @@ extension EditSegmentRequest: ChangeSetRequest {
             draft.warnings.append(.companiesAsUsers(self.key, list.heading))
         }
         draft.warnings += list?.warnings ?? []
-        if !stored.readmitted.isEmpty {
-            draft.warnings.append(
-                .endsExclusion(self.key, stored.readmitted.shortList { TextRules.abridged($0) })
-            )
-        }
-        draft.reminders = try self.warnings(aboutSetsChanging: seen, in: place, present)
+        draft.reminders = try self.reminders(about: seen, besides: made, in: present)
         return draft
     }
 
@@ -117,32 +107,53 @@ extension EditSegmentRequest: ChangeSetRequest {
         return patch
     }
 
+    /// The patch that has the result of `made` also without the earlier schedules.
+    private func schedule(
+        of ids: [String],
+        as made: SegmentPatch,
+        for segment: SegmentDefinition,
+        _ present: PlanningContext
+    ) -> SegmentPatch {
+        let lookup = { present.store.segment(made.environment, $0) }
+        var today = lookup(self.key)?.definition.joined(lookup) ?? SegmentDefinition(key: self.key)
+        if today.field != segment.field { (today.included, today.excluded) = ([], []) }
+        var patch = self.patch(of: ids, in: made.environment, for: [segment, today])
+        // The end of an access can be scheduled before its start.
+        if self.isRemoval { patch.removed = ids }
+        // Its answer names only the exclusions that are left by then.
+        patch.readmitted = made.readmitted
+        let members = IDSet(today.included)
+        patch.awaited =
+            patch.added.filter(members.contains) + patch.removed.filter { !members.contains($0) }
+        return patch
+    }
+
     /// Names the first later schedule and the first proposal that will do the opposite for one of its IDs.
-    private func warnings(
-        aboutSetsChanging named: IDSet,
-        in place: EnvironmentID,
-        _ context: PlanningContext
+    private func reminders(
+        about named: IDSet,
+        besides made: SegmentPatch,
+        in context: PlanningContext
     ) throws(Status) -> [Revision: Phrase] {
-        let (store, owner) = (context.store, self.organization)
-        let time = try ScheduledTime(self.terms.at, of: owner, in: context)?.time
-        let later = store.schedules(of: owner).dropFirst(
-            time.map { store.schedules(of: owner, until: $0).count } ?? 0
-        )
-        let proposals = store.changeSets(of: owner)
-            .filter { $0.state == .proposed && $0.at == nil && $0.conflict == nil }
-            .reversed().compactMap { store.changeSet($0.id, of: owner) }
+        let time = try ScheduledTime(self.terms.at, of: self.organization, in: context)?.time
+        let changed = IDSet(time == nil ? made.added + made.removed : [])
         var warnings: [Revision: Phrase] = [:]
-        for sets in [Array(later), proposals] {
+        for sets in context.waitingSets(of: self.organization, after: time) {
             for stored in sets {
-                guard let id = self.firstID(among: named, changedBy: stored, in: place, store)
+                let place = made.environment
+                guard
+                    let id = self.firstID(
+                        among: named,
+                        unless: changed,
+                        changedBy: stored,
+                        in: place,
+                        context.store
+                    )
                 else { continue }
-                let set = stored.set
-                warnings[set.id] = (self.isRemoval ? Phrase.setAddsID : .setRemovesID)(
-                    set.id,
-                    TextRules.abridged(id),
-                    set.at.map { Phrase.atTime(context.scheduledTime($0, of: owner)) }
-                        ?? .afterApproval,
-                    set.at == nil ? Phrase.rejectCommand(set.id, place) : .cancelCommand(set.id)
+                warnings[stored.set.id] = context.reminder(
+                    of: stored.set,
+                    adding: self.isRemoval,
+                    id,
+                    in: place
                 )
                 break
             }
@@ -150,15 +161,20 @@ extension EditSegmentRequest: ChangeSetRequest {
         return warnings
     }
 
+    /// - Parameter changed: the IDs that leave a patch, unless it awaits them.
     private func firstID(
         among ids: IDSet,
+        unless changed: IDSet,
         changedBy stored: StoredChangeSet,
         in place: EnvironmentID,
         _ store: FlagStore
     ) -> String? {
         if let patch = SegmentPatch(stored.parts) {
             guard patch.environment == place, patch.key == self.key else { return nil }
-            return (self.isRemoval ? patch.added : patch.removed).first(where: ids.contains)
+            let awaited = IDSet(patch.awaited)
+            return (self.isRemoval ? patch.added : patch.removed).first {
+                ids.contains($0) && (!changed.contains($0) || awaited.contains($0))
+            }
         }
         // An ID can move to another part of the list.
         var (old, new): ([String], [String]) = ([], [])

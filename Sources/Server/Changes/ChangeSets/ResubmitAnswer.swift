@@ -51,7 +51,15 @@ extension ResubmitRequest: ChangeSetRequest {
             throw Status(Refusal(code: .stale, message: .outdatedStays(self.id)))
         }
         draft.replaces = self.id
-        guard SegmentPatch(parts) == nil else {
+        if let patch = SegmentPatch(parts),
+            let set = store.changeSet(self.id, of: self.organization)?.set
+        {
+            let time = try ScheduledTime(
+                self.terms(in: store).at,
+                of: self.organization,
+                in: context
+            )?.time
+            draft.warnings += context.warnings(aboutMoving: patch, of: set, to: time ?? context.now)
             draft.patch = parts.map { ChangePart($0.command) }
             return draft
         }

@@ -127,6 +127,9 @@ struct FileComparison: Sendable {
             self.answer.effects = plan.current.effects(of: plan.steps, now: context.now)
         }
         warnings += plan.supersededSets(of: self.owner, except: ended, in: context)
+        if plan.request.terms.at.isEmpty {
+            warnings += context.reminders(of: self.owner, removing: plan.ids).map(\.english)
+        }
         warnings += plan.warnings + (self.source?.merge.warnings ?? []).map(\.english)
         let shown = warnings.prefix(ChangeLimits.fileWarningsMax)
         let rest = warnings.count - shown.count

@@ -16,6 +16,8 @@ struct ProtectedChanges: Sendable {
     private var searches: [ChangedObject: FieldSearch] = [:]
     /// By the segment that is stored.
     private var segments: [ChangedObject: SegmentStopSearch] = [:]
+    /// For the entries that stay in a segment, and that a changed flag would pass.
+    private var passed: [ChangedObject: SegmentStopSearch] = [:]
 
     /// Compares differences with the schedules that run later than the request.
     ///
@@ -34,6 +36,7 @@ struct ProtectedChanges: Sendable {
         self.context = context
         let removed = Set(differences.filter { $0.after == .null }.map(\.object))
         var archives: [EnvironmentID: [FlagKey: Flag]] = [:]
+        let bypass = BypassedStops(by: differences, of: owner, in: context.store)
         for change in differences {
             let object = change.object
             // Every caller who can write can also read the history.
@@ -62,6 +65,12 @@ struct ProtectedChanges: Sendable {
                     mustStay: mustStay
                 )
                 search.begin(at: flag.flag)
+                for (segment, entries) in bypass.entries(passedBy: flag.flag, in: place.environment)
+                where !removed.contains(segment) {
+                    self.passed[segment]?.add(entries)
+                    guard self.passed[segment] == nil else { continue }
+                    self.passed[segment] = .init(for: entries, in: segment, mustStay: mustStay)
+                }
                 if ignoringRollout.contains(object),
                     let file = try? FlagDefinition(document: change.after),
                     !file.audience.clauses.implies(flag.flag.rolloutAudience.clauses)
@@ -84,9 +93,18 @@ struct ProtectedChanges: Sendable {
         }
         guard !self.searches.isEmpty else { return }
         let time = try ScheduledTime(request.terms.at, of: owner, in: context)?.time
+        var outlook = Outlook(context.shared)
+        let lists = Set(self.searches.keys.map { SegmentDefinition.shownKey(of: $0.subject) })
         for stored in context.store.schedules(of: owner) {
             if let time, let at = stored.set.at, at <= time { continue }
-            for part in stored.parts where self.searches[part.object] != nil {
+            var parts = Array(stored.parts)
+            if stored.isSegmentPatch, lists.contains(parts[0].object.subject) {
+                parts = (outlook.run(parts, of: stored.set) ?? []).compactMap {
+                    guard case .segment(let place, let segment) = $0 else { return nil }
+                    return ChangePart(.putSegment(place, segment.definition))
+                }
+            }
+            for part in parts where self.searches[part.object] != nil {
                 for command in part.command.singleChanges {
                     guard let file = self.searches[part.object]?.wanted else { continue }
                     self.searches[part.object]?.take(
@@ -126,16 +144,14 @@ struct ProtectedChanges: Sendable {
             }
         }
         for object in searches.keys { searches[object]?.finish() }
-        var segments = try self.segmentStops(reading: ledger)
+        let segments = try self.stops(self.segments, reading: ledger)
         let stopped = searches.filter { $1.stops?.found.isEmpty == false }.keys
-        let lists = Dictionary(grouping: segments.filter { !$1.found.isEmpty }, by: \.value.whole)
-        if !self.source.isEmpty, !stopped.isEmpty || !lists.isEmpty {
+        if !self.source.isEmpty, !stopped.isEmpty {
             let records = SourceRecords(of: self.owner, in: self.context.store)
-            for object in Array(stopped) + lists.keys {
+            for object in stopped {
                 guard let sent = records.elements(of: object), sent.source == self.source
                 else { continue }
                 searches[object]?.stops?.leave(sent)
-                for (part, _) in lists[object] ?? [] { segments[part]?.leave(sent) }
             }
         }
         var causes: DriftCauses = searches.compactMapValues { search in
@@ -159,6 +175,7 @@ struct ProtectedChanges: Sendable {
             causes,
             stops: searches.compactMapValues(\.stops),
             segments: segments,
+            passed: Array(try self.stops(self.passed, reading: ledger).values),
             scheduled: searches.mapValues(\.scheduled)
         )
     }
@@ -180,10 +197,11 @@ struct ProtectedChanges: Sendable {
     }
 
     /// Searches the history of whole segments, in which no ID is new because it has moved to or from a part.
-    private func segmentStops(
+    private func stops(
+        _ segments: [ChangedObject: SegmentStopSearch],
         reading ledger: Ledger?
     ) throws(Status) -> [ChangedObject: SegmentStopSearch] {
-        var searches = self.segments
+        var searches = segments
         let wholes = Dictionary(grouping: searches, by: \.value.whole).mapValues { $0.map(\.key) }
         try Status.reading { () throws(LedgerError) in
             for (whole, objects) in wholes {
@@ -197,6 +215,16 @@ struct ProtectedChanges: Sendable {
                     return objects.contains { searches[$0]?.isOpen == true }
                 }
             }
+        }
+        guard !self.source.isEmpty, searches.values.contains(where: { !$0.found.isEmpty }) else {
+            return searches
+        }
+        let records = SourceRecords(of: self.owner, in: self.context.store)
+        for (whole, objects) in wholes {
+            guard let sent = records.elements(of: whole), sent.source == self.source else {
+                continue
+            }
+            for object in objects { searches[object]?.leave(sent) }
         }
         return searches
     }

@@ -11,6 +11,8 @@ struct Protection: Sendable {
     private var stops: [ChangedObject: StopSearch]
     /// By the segment that is stored.
     private var segments: [ChangedObject: SegmentStopSearch]
+    /// Those for the entries that stay in their segments.
+    private let passed: [SegmentStopSearch]
     /// The schedules of a flag's lists, by the name and the JSON of each.
     private var scheduled: [ChangedObject: [[String]: Revision]]
 
@@ -18,8 +20,10 @@ struct Protection: Sendable {
         _ causes: DriftCauses = [:],
         stops: [ChangedObject: StopSearch] = [:],
         segments: [ChangedObject: SegmentStopSearch] = [:],
+        passed: [SegmentStopSearch] = [],
         scheduled: [ChangedObject: [[String]: Revision]] = [:]
     ) {
+        self.passed = passed.filter { !$0.found.isEmpty }
         (self.causes, self.scheduled) = (causes, scheduled)
         // An object that is left out has no other drift.
         self.stops = stops.filter {
@@ -55,9 +59,9 @@ struct Protection: Sendable {
         of organization: String,
         in store: FlagStore
     ) -> FileFailure? {
-        guard !self.segments.isEmpty else { return nil }
-        return BypassedStops(by: changes(), of: organization, in: store)
-            .failure(for: Array(self.segments.values))
+        let searches = self.segments.values + self.passed
+        guard !searches.isEmpty else { return nil }
+        return BypassedStops(by: changes(), of: organization, in: store).failure(for: searches)
     }
 
     /// Gives a segment the IDs and rules that keep a flag from somebody, and returns the causes of those that it lacked.

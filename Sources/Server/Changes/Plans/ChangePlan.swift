@@ -202,6 +202,7 @@ extension ChangePlan {
             limit: flagsMax
         )
         self.checkSpelling(of: asked, in: context)
+        self.warn(after.warnings(aboutNamedIDsIn: self.effects, since: before))
         if self.source == FilePlan.source { self.checkNewStops(leaving: after) }
         if asked.count == 1 { self.checkRestore(asked[0].command) }
         self.checkWaitingChanges(

@@ -1,3 +1,4 @@
+internal import Advice
 internal import BanderaClientProtocol
 internal import BanderaReleases
 internal import Declarative
@@ -36,11 +37,14 @@ struct BypassedStops {
             let found = Dictionary(
                 parts.flatMap { $0.found.mapValues(\.entries) }.map { ($0, $1) },
                 uniquingKeysWith: +
-            )
+            ).mapValues { Array(Set($0)) }
             for name in self.store.flags(reachedFrom: [.segment(key)], in: place) {
                 guard let flag = self.store.flag(place, name)?.flag,
-                    let (list, passed) = self.entries(found, of: whole, passedBy: flag)
-                        .filter({ !$1.isEmpty }).min(by: { $0.key < $1.key }),
+                    let (list, passed) = self.entries(
+                        of: whole,
+                        passedBy: flag,
+                        among: { found[$0] ?? [] }
+                    ).min(by: { $0.key < $1.key }),
                     let first = passed.map(\.json).min()
                 else { continue }
                 let more = passed.count > 1 ? " and \(passed.count - 1) more" : ""
@@ -51,19 +55,38 @@ struct BypassedStops {
                 return .conflict(
                     "nothing was changed: with these files, flag \(name) in \(place) would no longer be off "
                         + "for \(first)\(more), which somebody has \(edit) segment \(key)",
-                    next: "to keep that, \(keeping) the segment that the files use; "
-                        + "to end it, \(ending) segment \(key) first"
+                    next:
+                        "to keep that, \(keeping) the segment that the files use, and keep the order of the rules; "
+                        + "to end it, \(ending) segment \(key) first, or change the flag by hand"
                 )
             }
         }
         return nil
     }
 
-    /// - Parameter found: the entries that must stay, by the name of their list.
+    /// The entries of segments that a flag would pass, whoever has added them; nothing is read for a segment that it still heeds.
+    func entries(passedBy flag: Flag, in environment: String) -> [ChangedObject: [String: [Value]]]
+    {
+        let place = EnvironmentID(organization: self.organization, environment: environment)
+        let lookup = { self.store.segment(place, $0) }
+        let reach = SegmentReach(of: [flag]) { lookup($0)?.definition }
+        var passed: [ChangedObject: [String: [Value]]] = [:]
+        for key in reach.stopping.union(reach.giving) {
+            guard let segment = lookup(key)?.definition, segment.wholeKey == key else { continue }
+            let object = ChangedObject(.segment, key, in: environment)
+            let lists = self.entries(of: object, passedBy: flag) {
+                SegmentStopSearch.list($0, of: segment.joined(lookup).document)
+            }
+            if !lists.isEmpty { passed[object] = lists }
+        }
+        return passed
+    }
+
+    /// - Parameter found: gives the entries that must stay, by the name of their list.
     private func entries(
-        _ found: [String: [Value]],
         of segment: ChangedObject,
-        passedBy flag: Flag
+        passedBy flag: Flag,
+        among found: @escaping (String) -> [Value]
     ) -> [String: [Value]] {
         let (key, place) = (segment.subject, self.place(of: segment))
         let document = self.flags[ChangedObject(.flag, flag.key.rawValue, in: place.environment)]
@@ -73,29 +96,29 @@ struct BypassedStops {
         let changed = { self.segments[ChangedObject(.segment, $0, in: place.environment)] }
         let before = SegmentReach(of: [flag], segment: stored)
         let after = SegmentReach(of: [result]) { changed($0) ?? stored($0) }
-        func passed(_ entries: [Value], of name: String) -> [Value] {
-            let lacking = { (segments: [SegmentDefinition]) in
+        func passed(_ name: String) -> [Value] {
+            let lacking = { (segments: [SegmentDefinition]) -> [Value] in
                 let kept = Set(segments.flatMap { SegmentStopSearch.list(name, of: $0.document) })
-                return entries.filter { !kept.contains($0) }
+                return found(name).filter { !kept.contains($0) }
             }
             if name == ObjectFields.excluded {
                 // An exclusion keeps nobody from a flag that no other segment gives in its place.
-                guard before.giving.contains(key), !after.giving.contains(key),
-                    case let successors = after.giving.compactMap(changed), !successors.isEmpty
-                else { return [] }
-                return lacking(successors)
+                let successors = after.givers(replacing: key, of: before).compactMap {
+                    changed($0) ?? (before.giving.contains($0) ? nil : stored($0))
+                }
+                return successors.isEmpty ? [] : lacking(successors)
             }
             guard before.stopping.contains(key) else { return [] }
-            guard after.stopping.contains(key) else {
-                return lacking(after.stopping.compactMap { changed($0) ?? stored($0) })
+            let stops = after.stops(replacing: key, of: before)
+            guard stops.contains(key) else {
+                return lacking(stops.compactMap { changed($0) ?? stored($0) })
             }
             guard let field = stored(key)?.field, document != nil else { return [] }
             let named = result.ids(givenIn: field).subtracting(flag.ids(givenIn: field))
-            return entries.filter(named.contains)
+            return named.isEmpty ? [] : found(name).filter(named.contains)
         }
-        return Dictionary(
-            uniqueKeysWithValues: found.map { ($0, passed($1, of: $0)) }
-        )
+        return Dictionary(uniqueKeysWithValues: SegmentStopSearch.lists.map { ($0, passed($0)) })
+            .filter { !$1.isEmpty }
     }
 
     private func place(of object: ChangedObject) -> EnvironmentID {
@@ -103,14 +126,37 @@ struct BypassedStops {
     }
 }
 
-extension Flag {
-    /// The values of a field that its overrides and targets give it to, ahead of all rules.
-    fileprivate func ids(givenIn field: String) -> Set<Value> {
-        Set(
-            FlagRanking(self).rows.filter {
-                $0.share > .none && !$0.isMoved && $0.list?.field == field
+extension FlagStore {
+    /// Warns of the IDs that join a segment for which a flag is off, and that the flag names ahead of it.
+    func warnings(aboutNamedIDsIn effects: [Effect], since before: FlagStore) -> [Phrase] {
+        var joined: [EnvironmentID: [String: Set<Value>]] = [:]
+        var left: [EnvironmentID: [String: Set<Value>]] = [:]
+        for case .segment(let place, let segment) in effects {
+            let (key, old) = (segment.definition.wholeKey, before.segment(place, segment.key))
+            joined[place, default: [:]][key, default: []]
+                .formUnion(segment.definition.included.lazy.map(Value.string))
+            left[place, default: [:]][key, default: []]
+                .formUnion((old?.definition.included ?? []).lazy.map(Value.string))
+        }
+        var warnings: [Phrase] = []
+        for (place, lists) in joined {
+            let lookup = { self.segment(place, $0)?.definition }
+            for (key, ids) in lists {
+                let new = ids.subtracting(left[place]?[key] ?? [])
+                guard !new.isEmpty, let field = lookup(key)?.field else { continue }
+                for name in self.flags(reachedFrom: [.segment(key)], in: place).prefix(
+                    ChangeImpact.flagsMax
+                ) {
+                    guard let flag = self.flag(place, name)?.flag, flag.isServing,
+                        SegmentReach(of: [flag], segment: lookup).stopping.contains(key),
+                        case let named = flag.ids(givenIn: field).intersection(new), !named.isEmpty
+                    else { continue }
+                    warnings.append(
+                        .namedIDsPass(name, named.map(\.json).sorted().shortList { $0 }, key)
+                    )
+                }
             }
-            .flatMap(\.ids).map(Value.string)
-        )
+        }
+        return warnings.sorted { $0.english < $1.english }
     }
 }

@@ -5,6 +5,9 @@ internal import Ledger
 
 /// Finds who added the IDs and rules of a stored segment that keep a flag from somebody, and that another version lacks.
 struct SegmentStopSearch: Sendable {
+    /// The names of the lists with such entries.
+    static let lists = [ObjectFields.excluded, ObjectFields.included, "rules"]
+
     /// The segment, of which the stored one can be a part.
     let whole: ChangedObject
     /// Whether only flags in the archive use it afterwards.
@@ -30,7 +33,7 @@ struct SegmentStopSearch: Sendable {
     ) {
         guard let present = store.segment(place, key)?.definition else { return nil }
         let document = present.joined(with: []).document
-        for name in [ObjectFields.excluded, ObjectFields.included, "rules"] {
+        for name in Self.lists {
             let lacking = Set(Self.list(name, of: document)).subtracting(
                 Self.list(name, of: version)
             )
@@ -51,6 +54,21 @@ struct SegmentStopSearch: Sendable {
         self.isIdle =
             live.isEmpty && (reach.stopping.contains(whole) || reach.giving.contains(whole))
         self.mustStay = mustStay
+    }
+
+    /// The search for some entries that stay in a segment, by the name of their list.
+    init(
+        for entries: [String: [Value]],
+        in whole: ChangedObject,
+        mustStay: @escaping @Sendable (ObjectRow) -> Bool
+    ) {
+        (self.whole, self.isIdle, self.mustStay) = (whole, false, mustStay)
+        self.open = entries.mapValues(Set.init)
+    }
+
+    /// Adds such entries.
+    mutating func add(_ entries: [String: [Value]]) {
+        for (name, list) in entries { self.open[name, default: []].formUnion(list) }
     }
 
     var isOpen: Bool { !self.open.isEmpty }

@@ -54,9 +54,20 @@ extension Phrase {
     )
     static let atTime = Phrase(en: "at {0}", es: "el {0}")
     static let afterApproval = Phrase(en: "once it is approved", es: "cuando se apruebe")
-    static let endsExclusion = Phrase(
-        en: "this ends the exclusion from segment {0} for {1}",
-        es: "esto termina la exclusión del segmento {0} para {1}"
+    static let nowRunsAfter = Phrase(
+        en: "this now runs after change set {0}, which does the opposite for {1}: move that too",
+        es:
+            "esto ahora se ejecuta después del conjunto de cambios {0}, que hace lo contrario con {1}: muévelo también"
+    )
+    static let nowRunsBefore = Phrase(
+        en: "this now runs before change set {0}, which does the opposite for {1}: move that too",
+        es:
+            "esto ahora se ejecuta antes del conjunto de cambios {0}, que hace lo contrario con {1}: muévelo también"
+    )
+    static let namedIDsPass = Phrase(
+        en: "flag {0} stays on for {1}, because a target or an override comes before segment {2}",
+        es:
+            "el flag {0} sigue encendido para {1}, porque un target o un override va antes del segmento {2}"
     )
     static let rulesStillInclude = Phrase(
         en:

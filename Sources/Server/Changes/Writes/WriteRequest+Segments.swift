@@ -43,7 +43,9 @@ extension WriteRequest {
         }
         let isAlone =
             parts.isEmpty ? wanted != self.command : parts.map(\.command) == [self.command]
-        return isAlone ? nil : parts.map(WriteRequest.init)
+        guard !isAlone else { return nil }
+        let restated = parts.isEmpty ? lookup(key)?.restatement(in: place) : nil
+        return (restated.map { [$0] } ?? parts).map(WriteRequest.init)
     }
 }
 

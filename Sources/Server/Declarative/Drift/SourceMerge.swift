@@ -305,7 +305,14 @@ package struct SourceMerge: Sendable {
 
     /// An edit that a schedule already makes is not written, and takes effect only with that schedule.
     private mutating func noteValues(setBy stored: StoredChangeSet, _ hasRun: HasRun) {
-        for command in self.current.joining(Array(stored.parts)).flatMap(\.command.singleChanges) {
+        var commands = self.current.joining(Array(stored.parts)).flatMap(\.command.singleChanges)
+        // The state has the result of a patch.
+        if let patch = commands.first?.segmentPatch,
+            let segment = self.current.segments[patch.environment]?[patch.key]
+        {
+            commands = [.putSegment(patch.environment, segment.definition)]
+        }
+        for command in commands {
             let object = ChangePart(command).object
             let id = SourceRecord.name(of: object)
             guard let edit = self.edited[object], let (names, document) = command.statedFields,

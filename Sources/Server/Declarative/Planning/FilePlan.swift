@@ -1,10 +1,11 @@
 package import BanderaClientProtocol
+internal import FlagStore
 package import Flags
 
 /// The steps from the current state to the one that files describe.
 package struct FilePlan: Sendable {
     /// The source of its change set.
-    package static let source = "apply"
+    package static let source = ChangeSet.fileSource
 
     package let request: ApplyRequest
     package let files: DesiredFiles
@@ -196,6 +197,11 @@ package struct FilePlan: Sendable {
         let desired = self.files.merged
         return Set(desired.flags.map(\.object) + desired.segments.map(\.object))
             .subtracting(self.changedObjects).subtracting(self.drift.map(\.object))
+    }
+
+    /// The included IDs of a segment in the files; `nil` if they lack it.
+    package func ids(of segment: ChangedObject) -> [String]? {
+        self.files.merged.segments.first { $0.object == segment }?.definition.included
     }
 
     /// Whether any of the files is an export.

@@ -4,6 +4,7 @@ internal import Flags
 extension Turn {
     /// Promise 4: an edit of a list changes the IDs that it names and no others, however long it has waited.
     func checkLists() {
+        self.checkReversedIDs()
         let calls = self.ran.isEmpty ? [self.done].compactMap(\.self) : self.ran.map(\.request.call)
         guard calls.count == 1, let call = calls.first,
             [.addToSegment, .removeFromSegment].contains(call.operation),
@@ -18,6 +19,28 @@ extension Turn {
         let expected = self.ran.first?.request.listed ?? named
         let missed = expected.filter { after.contains($0) != isAdded }
         self.expect(missed.isEmpty, .list, "\(call.name) left \(missed.prefix(5)) as they were")
+    }
+
+    /// The IDs for which the turn has done the opposite of an edit of a list.
+    func ids(reversing call: Call) -> Set<String> {
+        guard let name = FlagID.environments.first(where: { call.path.contains("/\($0)/") }) else {
+            return []
+        }
+        let (before, after) = (self.before.list(in: name), self.after.list(in: name))
+        return call.operation == .addToSegment
+            ? before.subtracting(after) : after.subtracting(before)
+    }
+
+    /// Promise 5: a call that takes IDs out of a waiting edit names it.
+    private func checkReversedIDs() {
+        guard let answer = self.answer else { return }
+        for (id, request) in self.journal.waiting where !request.listed.isEmpty {
+            let parts = [self.before, self.after].map {
+                $0.store.changeSet(id, of: FlagID.organization).map { Array($0.parts) } ?? []
+            }
+            guard !parts[1].isEmpty, parts[0] != parts[1] else { continue }
+            self.expect(answer.mentions(" \(id)"), .list, "no warning says that \(id) has lost IDs")
+        }
     }
 }
 

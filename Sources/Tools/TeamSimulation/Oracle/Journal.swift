@@ -81,6 +81,12 @@ struct Journal {
     mutating func note(_ turn: Turn) {
         self.noteReleases(turn)
         self.files.note(turn)
+        // The latest decision about an ID holds, unless an earlier schedule has made it.
+        for (id, request) in self.waiting where !request.listed.isEmpty {
+            guard turn.call != nil || turn.before.changeSet(id)?.at == nil else { continue }
+            let reversed = turn.ids(reversing: request.call)
+            self.waiting[id]?.listed.removeAll(where: reversed.contains)
+        }
         self.lastAdvice = turn.answer?.suggestions ?? []
         for id in turn.edited {
             if let flag = turn.after.flag(id) { self.versions[flag.revision] = flag }

@@ -84,7 +84,8 @@ struct SegmentCommand: AsyncParsableCommand {
                 guard parts.count <= 1, lookup(key)?.definition.parts(lookup).isEmpty != false
                 else {
                     return try await session.submit(
-                        parts,
+                        parts.isEmpty
+                            ? lookup(key).map { [$0.restatement(in: place)] } ?? [] : parts,
                         to: known,
                         in: place,
                         on: self.change.terms
@@ -97,7 +98,11 @@ struct SegmentCommand: AsyncParsableCommand {
                     in: place,
                     .putSegment(place, wanted)
                 )
-                mutation.basis = replacement == nil ? known?.revision ?? .zero : nil
+                // Today's IDs for a later time are no edit: they replace those of earlier schedules.
+                let restatesIDs =
+                    changes.included != nil && wanted == known?.definition
+                    && self.change.waiting.at != nil
+                mutation.basis = replacement == nil && !restatesIDs ? known?.revision ?? .zero : nil
                 try await mutation.run(in: session, on: self.change.terms)
             }
         }

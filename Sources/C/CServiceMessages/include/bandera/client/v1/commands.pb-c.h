@@ -647,10 +647,15 @@ struct  Bandera__V1__SegmentPatch
    */
   size_t n_readmitted;
   ProtobufCBinaryData *readmitted;
+  /*
+   * Those of `added` and `removed` for which the author expects the opposite edit first, such as the start of a trial.
+   */
+  size_t n_awaited;
+  ProtobufCBinaryData *awaited;
 };
 #define BANDERA__V1__SEGMENT_PATCH__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__segment_patch__descriptor) \
-    , NULL, {0,NULL}, {0,NULL}, 0,NULL, 0,NULL, 0,NULL }
+    , NULL, {0,NULL}, {0,NULL}, 0,NULL, 0,NULL, 0,NULL, 0,NULL }
 
 
 /*

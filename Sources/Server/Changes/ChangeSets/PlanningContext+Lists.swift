@@ -1,0 +1,69 @@
+internal import Advice
+internal import FlagStore
+internal import Flags
+internal import Service
+
+/// Warnings about the waiting edits of a list that do the opposite of a request, and run all the same.
+extension PlanningContext {
+    /// The schedules after a time, in their order, and then the proposals without one; `nil` is now.
+    func waitingSets(of owner: String, after time: Timestamp?) -> [[StoredChangeSet]] {
+        let earlier = time.map { self.store.schedules(of: owner, until: $0).count } ?? 0
+        let proposals = self.store.changeSets(of: owner)
+            .filter { $0.state == .proposed && $0.at == nil && $0.conflict == nil }
+            .reversed().compactMap { self.store.changeSet($0.id, of: owner) }
+        return [Array(self.store.schedules(of: owner).dropFirst(earlier)), proposals]
+    }
+
+    /// Says that a set will add an ID, or remove it.
+    func reminder(of set: ChangeSet, adding: Bool, _ id: String, in place: EnvironmentID) -> Phrase
+    {
+        (adding ? Phrase.setAddsID : .setRemovesID)(
+            set.id,
+            TextRules.abridged(id),
+            set.at.map { Phrase.atTime(self.scheduledTime($0, of: set.organization)) }
+                ?? .afterApproval,
+            set.at == nil ? Phrase.rejectCommand(set.id, place) : .cancelCommand(set.id)
+        )
+    }
+
+    /// Names the sets that will remove an ID which files list.
+    ///
+    /// - Parameter listed: the IDs of a segment in the files; `nil` if they lack it.
+    func reminders(
+        of owner: String,
+        removing listed: (ChangedObject) -> [String]?
+    ) -> [Phrase] {
+        guard self.store.hasWaitingChanges(in: owner) else { return [] }
+        var lists: [ChangedObject: IDSet] = [:]
+        return self.waitingSets(of: owner, after: nil).joined().compactMap { stored in
+            guard let patch = SegmentPatch(stored.parts), !patch.removed.isEmpty,
+                let object = stored.parts.first?.object
+            else { return nil }
+            let ids = lists[object] ?? IDSet(listed(object) ?? [])
+            lists[object] = ids
+            return patch.removed.first(where: ids.contains).map {
+                self.reminder(of: stored.set, adding: false, $0, in: patch.environment)
+            }
+        }
+    }
+
+    /// Names the schedules that a patch passes on its way to another time, if they do the opposite.
+    func warnings(
+        aboutMoving patch: SegmentPatch,
+        of set: ChangeSet,
+        to time: Timestamp
+    ) -> [Phrase] {
+        guard let old = set.at else { return [] }
+        let (added, removed) = (IDSet(patch.added), IDSet(patch.removed))
+        return self.store.schedules(of: set.organization).compactMap { stored in
+            guard stored.set.id != set.id, let at = stored.set.at, (at <= old) != (at <= time),
+                let other = SegmentPatch(stored.parts), other.environment == patch.environment,
+                other.key == patch.key,
+                let id = other.added.first(where: removed.contains)
+                    ?? other.removed.first(where: added.contains)
+            else { return nil }
+            let warning: Phrase = at <= time ? .nowRunsAfter : .nowRunsBefore
+            return warning(stored.set.id, TextRules.abridged(id))
+        }
+    }
+}
