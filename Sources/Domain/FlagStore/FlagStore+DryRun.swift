@@ -46,8 +46,14 @@ extension FlagStore {
     }
 
     /// Carries the effects of a trial into the changes that wait.
-    package mutating func follow(_ effects: [Effect], of organization: String) {
-        _ = self.followWaitingChanges(of: organization, after: effects, self.nextStamp)
+    package mutating func follow(_ effects: [Effect], of organization: String, source: String = "")
+    {
+        _ = self.followWaitingChanges(
+            of: organization,
+            after: effects,
+            source: source,
+            self.nextStamp
+        )
     }
 
     /// Whether a release that a trial has written would take its next step.

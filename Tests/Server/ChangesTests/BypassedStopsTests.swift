@@ -130,7 +130,9 @@ struct BypassedStopsTests {
         #expect(try commit(fields).status == 0)
     }
 
-    @Test(arguments: ["segment add blocked ana", "segment put pilots --exclude ana"])
+    @Test(arguments: [
+        "segment add blocked ana", "segment put pilots --exclude ana", "segment remove pilots ana",
+    ])
     func aStopOutlastsTheFilesThatWait(stop: String) throws {
         let commit = { (options: String, blocked: String, pilots: String) in
             let rules = "rules: ['segment \(blocked) -> off', 'segment \(pilots)']"
@@ -141,6 +143,33 @@ struct BypassedStopsTests {
         #expect(try self.admin.command(stop).error.contains("this stops change set"))
         self.admin.cluster.skip(.seconds(3_601))
         #expect(try self.served("ana") == [false])
+    }
+
+    @Test func theIDsOfFilesStopNoFilesThatWait() throws {
+        try self.send("apply", ["blocked": ["bob"]], Self.off(for: "blocked"))
+        try self.send("apply --at 1h", [:], "rollout_percentage: 100")
+        #expect(try !self.send("apply", ["blocked": ["bob", "ana"]], nil).error.contains("stops"))
+        self.admin.cluster.skip(.seconds(3_601))
+        #expect(try self.served("ana") == [true])
+    }
+
+    @Test(arguments: ["eva", "ana"]) func aRuleThatListsIDsIsLikeTesters(id: String) throws {
+        try self.block("--source git")
+        let rules = "rules: ['staff: user in zoe, \(id) -> on', 'segment blocked -> off']"
+        let outcome = try self.send("apply --source git", ["blocked": ["bob"]], rules)
+        #expect((outcome.status == 0) == (id == "eva"), "\(outcome.error)")
+    }
+
+    @Test func laterFilesRenewNoBlockThatHasEnded() throws {
+        try self.block("--source git")
+        try self.admin.run("segment remove blocked ana --at 10m")
+        try self.send(
+            "apply --source git --at 20m",
+            ["blocked": ["bob", "eva"]],
+            Self.off(for: "blocked")
+        )
+        self.admin.cluster.skip(.seconds(3_601))
+        #expect(try self.served("ana", "eva") == [true, false])
     }
 
     @Test func aBlockOutlastsTheTesterOfFilesThatWait() throws {

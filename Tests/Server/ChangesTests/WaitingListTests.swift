@@ -100,6 +100,42 @@ struct WaitingListTests {
         #expect(try self.members(after: 1) == ["a", "b"])
     }
 
+    @Test func aReturnIsScheduledBeforeItsEnd() throws {
+        try self.admin.run("segment add beta a c --at 20m")
+        try self.admin.run("segment remove beta a --at 10m")
+        #expect(try self.members(after: 1) == ["a", "b", "c"])
+    }
+
+    @Test func anUndoIsNoDecisionAboutAnID() throws {
+        try self.admin.run("segment remove beta a --at 10m")
+        try self.admin.run(
+            "undo \(try self.admin.run("segment add beta c --only --yes")["id"]) --yes"
+        )
+        #expect(try self.members() == ["a", "b"] && self.members(after: 1) == ["b"])
+    }
+
+    @Test(arguments: ["cancel #", "move # --at 9h"])
+    func laterFilesBringNoEndedEditBack(command: String) throws {
+        let commit = { (ids: String, options: String) in
+            let file = "segments: [{key: beta, included: [\(ids)]}]"
+            return try self.admin.command("apply -f - --source git \(options)", input: file).error
+        }
+        _ = try commit("a, b", "")
+        let id = try self.admin.run("segment remove beta a --at 10m")["id"]
+        _ = try commit("a, b, c", "--at 20m")
+        #expect(try !self.admin.command("segment remove beta b").error.contains("will still add"))
+        let ended = try self.admin.command("schedule \(command.replacing("#", with: "\(id)"))")
+        #expect(try ended.error.contains("this stops") && self.members(after: 1) == ["a"])
+    }
+
+    @Test func aReminderNamesAllIDsAndCountsTheOthers() throws {
+        try self.admin.run("segment remove beta a b c --at 1h")
+        let warnings = try self.admin.command("segment add beta a b").error
+        #expect(
+            warnings.contains("still remove a, b at") && warnings.contains("other IDs too (1)")
+        )
+    }
+
     @Test func aFileNamesTheScheduleThatRemovesItsID() throws {
         let id = try self.admin.run("segment remove beta a --at 1h")["id"]
         let file = "segments: [{key: beta, included: [a, b]}]"
@@ -217,7 +253,7 @@ struct WaitingListTests {
         let adds: Bool
         var ids: Set<String>
         var id = JSON.null
-        /// The IDs for which it had nothing to do when it was scheduled.
+        /// The IDs for which its author expects the opposite edit first.
         var awaited: Set<String> = []
 
         func apply(to list: inout Set<String>) {
@@ -256,8 +292,9 @@ struct WaitingListTests {
             default:
                 var then = list
                 for other in waiting where other.hour < hour { other.apply(to: &then) }
-                if edit.adds { edit.ids.subtract(list.intersection(then)) }
-                edit.awaited = ids.filter { list.contains($0) == edit.adds }
+                edit.awaited = ids.filter {
+                    edit.adds ? list.contains($0) && !then.contains($0) : !list.contains($0)
+                }
                 edit.id = try run(words.joined(separator: " ") + " --at \(hour)h")["id"]
                 waiting = (waiting + [edit]).sorted { $0.hour < $1.hour }
             }

@@ -71,7 +71,11 @@ extension FlagStore {
         guard let waiting = self.claims(of: organization) else { return [] }
         let own = Claims(of: change.parts.lazy.filter(\.isAllowed)).joined
         var conflicts = change.conflictsAfterSteps
-        let consequences = self.consequences(in: organization, of: change.effects)
+        let consequences = self.consequences(
+            in: organization,
+            of: change.effects,
+            source: change.source
+        )
         for (id, conflict) in consequences.conflicts { conflicts[id] = conflict }
         let merged = Dictionary(consequences.merged.map { ($0.set.id, $0) }) { $1 }
         let abandoned = change.effects.abandonedSegments

@@ -6,11 +6,12 @@ extension FlagStore {
     mutating func followWaitingChanges(
         of organization: String,
         after effects: [Effect],
+        source: String = "",
         _ stamp: CommandStamp
     ) -> [Effect] {
         guard self.rules.followsWaitingChanges else { return [] }
         var noted = self.rebaseProposals(of: organization, after: effects)
-        let (conflicts, merged) = self.consequences(in: organization, of: effects)
+        let (conflicts, merged) = self.consequences(in: organization, of: effects, source: source)
         for stored in merged { noted += self.replaceParts(of: stored) }
         for (id, conflict) in conflicts {
             guard var stored = self.changeSets[organization, id] else { continue }
@@ -52,9 +53,12 @@ extension FlagStore {
     ///
     /// Scheduled sets do not conflict with each other: 25 % on Monday and 50 % on Tuesday is one plan. A
     /// set prepares the way for a reviewed one only if it is approved, or was in the plan that reviewers saw.
+    ///
+    /// - Parameter source: that of a set which is only planned, and so is not among its effects.
     package func consequences(
         in organization: String,
-        of effects: [Effect]
+        of effects: [Effect],
+        source: String = ""
     ) -> (conflicts: [(id: Revision, conflict: ChangeConflict)], merged: [StoredChangeSet]) {
         guard let waiting = self.changeSets.claims[organization] else { return ([], []) }
         let merges = self.rules.mergesWaitingChanges
@@ -69,8 +73,9 @@ extension FlagStore {
         }.map {
             (change: $0, dependents: self.flags(dependingOn: [$0.object], in: organization))
         }
-        let lists = changes.filter { merges && $0.key.kind == .segment }.values
-            .sorted { $0[0].revision < $1[0].revision }
+        let source = applied?.source ?? source
+        let isByPeople = merges && source != ChangeSet.fileSource
+        var lists = ListGuard(by: isByPeople ? changes : [:], in: self)
         var merge = WaitingMerge(in: self)
         var merged: [StoredChangeSet] = []
         let order = waiting.keys.map {
@@ -83,10 +88,10 @@ extension FlagStore {
                 let claims = merges ? waiting[id]?.joined : waiting[id]
             else { return nil }
             let set = stored.set
-            for list in lists where set.source == ChangeSet.fileSource {
-                if let conflict = self.conflict(ofFiles: stored, claims, with: list, &merge) {
-                    return (id, conflict)
-                }
+            if set.source == ChangeSet.fileSource,
+                let conflict = lists.conflict(of: stored, claims, &merge)
+            {
+                return (id, conflict)
             }
             let isReviewed = set.isReviewed
             // The smaller side is searched, so that neither a large set nor many sets cost much.
@@ -100,7 +105,7 @@ extension FlagStore {
             if let applied, areSchedules {
                 isMerged =
                     merges && (set.lacksResults(of: applied) || stored.isSegmentPatch)
-                    && merge.carry(shared, into: &rebased, claims, ofSchedule: true).isEmpty
+                    && merge.carry(shared, into: &rebased, claims, keepsPatch: true).isEmpty
                 if !isMerged, (applied.createdAt, applied.id) > (set.plannedAt, id),
                     let conflict = self.conflict(of: stored, withUnplanned: effects)
                 {
@@ -121,7 +126,12 @@ extension FlagStore {
             }
             var conflicts: [ChangeConflict] = []
             if merges, !areSchedules {
-                conflicts = merge.carry(shared, into: &rebased, claims)
+                conflicts = merge.carry(
+                    shared,
+                    into: &rebased,
+                    claims,
+                    keepsPatch: source == ChangeSet.undoSource
+                )
             } else if !isMerged {
                 conflicts = shared.compactMap { claims.conflict(with: $0, isReviewed: isReviewed) }
                 if conflicts.isEmpty, let conflict = self.conflict(of: stored, passing: shared) {

@@ -124,7 +124,7 @@ package struct Outlook: Sendable {
             let claims = Claims(of: stored.parts).joined
             let changes = claims.objects.keys.flatMap { self.runs[index].changes[$0] ?? [] }
             self.runs[index].merge.budget = self.budget
-            _ = self.runs[index].merge.carry(changes, into: &stored, claims, ofSchedule: true)
+            _ = self.runs[index].merge.carry(changes, into: &stored, claims, keepsPatch: true)
             self.budget = self.runs[index].merge.budget
         }
         return Array(stored.parts)

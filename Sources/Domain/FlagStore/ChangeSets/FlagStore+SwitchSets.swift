@@ -86,8 +86,13 @@ extension FlagStore {
     {
         guard self.movesGroups, earlier.set.wasSubmitted(before: later.set) else { return false }
         if self.shapesShare(earlier, in: later) { return true }
-        guard !later.isOlderListEdit else {
-            return Claims(of: later.parts).joined.sharedObject(with: claims.joined) != nil
+        // Newer files amend the schedules of older ones themselves.
+        if !later.set.source.isEmpty, !later.isSegmentPatch,
+            earlier.set.source != ChangeSet.fileSource || later.isOlderListEdit,
+            case let lists = Claims(of: later.parts).joined.objects,
+            claims.joined.objects.keys.contains(where: { $0.kind == .segment && lists[$0] != nil })
+        {
+            return true
         }
         guard later.set.isSwitch,
             let object = Claims(of: later.parts).sharedObject(
@@ -146,6 +151,8 @@ extension ChangeSet {
     package static let listSource = "list"
     /// The source of the sets that apply files.
     package static let fileSource = "apply"
+    /// The source of the sets that take a change back.
+    package static let undoSource = "undo"
     /// The source of promotions.
     package static let promotionSource = "promote"
 

@@ -29,12 +29,12 @@ struct WaitingMerge: Sendable {
     ///
     /// - Parameters:
     ///   - changes: those of the objects that the set claims; both have whole segments.
-    ///   - ofSchedule: whether an earlier schedule has made them, whose IDs a patch may take back.
+    ///   - keepsPatch: whether they are no decision against a patch, because an earlier schedule or an undo has made them.
     mutating func carry(
         _ changes: [Alteration],
         into stored: inout StoredChangeSet,
         _ claims: Claims,
-        ofSchedule: Bool = false
+        keepsPatch: Bool = false
     ) -> [ChangeConflict] {
         let changed = Dictionary(grouping: changes, by: \.object)
         guard !changed.isEmpty else { return [] }
@@ -50,7 +50,7 @@ struct WaitingMerge: Sendable {
             let (set, parts) = (stored.set, own[object] ?? [])
             if let patch = SegmentPatch(parts) {
                 merged[object] =
-                    ofSchedule ? parts : self.parts(parts, of: patch, after: changes, &conflicts)
+                    keepsPatch ? parts : self.parts(parts, of: patch, after: changes, &conflicts)
                 continue
             }
             let refusals = self.budget.refusals

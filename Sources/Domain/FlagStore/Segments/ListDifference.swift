@@ -21,7 +21,7 @@ struct ListDifference: Sendable {
     }
 
     var addsMembers: Bool { !self.joined.isEmpty }
-    var addsExclusions: Bool { !self.excluded.isEmpty }
+    var isEmpty: Bool { self.joined.isEmpty && self.left.isEmpty && self.excluded.isEmpty }
 
     func hasJoined(_ id: Value) -> Bool {
         if case .string(let text) = id { self.joined.contains(text) } else { false }

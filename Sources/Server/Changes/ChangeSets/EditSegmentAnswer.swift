@@ -118,13 +118,13 @@ extension EditSegmentRequest: ChangeSetRequest {
         var today = lookup(self.key)?.definition.joined(lookup) ?? SegmentDefinition(key: self.key)
         if today.field != segment.field { (today.included, today.excluded) = ([], []) }
         var patch = self.patch(of: ids, in: made.environment, for: [segment, today])
-        // The end of an access can be scheduled before its start.
-        if self.isRemoval { patch.removed = ids }
+        let members = IDSet(today.included)
+        // The end of an access can be scheduled before its start, and so can its return before its end.
+        if self.isRemoval { patch.removed = ids } else { patch.added = ids }
         // Its answer names only the exclusions that are left by then.
         patch.readmitted = made.readmitted
-        let members = IDSet(today.included)
         patch.awaited =
-            patch.added.filter(members.contains) + patch.removed.filter { !members.contains($0) }
+            made.added.filter(members.contains) + patch.removed.filter { !members.contains($0) }
         return patch
     }
 
@@ -140,19 +140,18 @@ extension EditSegmentRequest: ChangeSetRequest {
         for sets in context.waitingSets(of: self.organization, after: time) {
             for stored in sets {
                 let place = made.environment
-                guard
-                    let id = self.firstID(
-                        among: named,
-                        unless: changed,
-                        changedBy: stored,
-                        in: place,
-                        context.store
-                    )
-                else { continue }
+                let ids = self.reversedIDs(
+                    among: named,
+                    unless: changed,
+                    changedBy: stored,
+                    in: place,
+                    context.store
+                )
+                guard !ids.isEmpty else { continue }
                 warnings[stored.set.id] = context.reminder(
-                    of: stored.set,
+                    of: stored,
                     adding: self.isRemoval,
-                    id,
+                    ids,
                     in: place
                 )
                 break
@@ -162,17 +161,17 @@ extension EditSegmentRequest: ChangeSetRequest {
     }
 
     /// - Parameter changed: the IDs that leave a patch, unless it awaits them.
-    private func firstID(
+    private func reversedIDs(
         among ids: IDSet,
         unless changed: IDSet,
         changedBy stored: StoredChangeSet,
         in place: EnvironmentID,
         _ store: FlagStore
-    ) -> String? {
+    ) -> [String] {
         if let patch = SegmentPatch(stored.parts) {
-            guard patch.environment == place, patch.key == self.key else { return nil }
+            guard patch.environment == place, patch.key == self.key else { return [] }
             let awaited = IDSet(patch.awaited)
-            return (self.isRemoval ? patch.added : patch.removed).first {
+            return (self.isRemoval ? patch.added : patch.removed).filter {
                 ids.contains($0) && (!changed.contains($0) || awaited.contains($0))
             }
         }
@@ -185,8 +184,8 @@ extension EditSegmentRequest: ChangeSetRequest {
             old += store.segment(place, part.object.subject)?.definition.included ?? []
             if case .putSegment(_, let segment) = part.command { new += segment.included }
         }
-        let lists = [old, new].map { $0.filter(ids.contains) }
-        return self.isRemoval ? lists[1].first : Set(lists[0]).subtracting(lists[1]).min()
+        let (with, without) = self.isRemoval ? (new, IDSet(old)) : (old, IDSet(new))
+        return with.filter { ids.contains($0) && !without.contains($0) }
     }
 
     /// The IDs of its file; `nil` if it has none.

@@ -14,14 +14,22 @@ extension PlanningContext {
         return [Array(self.store.schedules(of: owner).dropFirst(earlier)), proposals]
     }
 
-    /// Says that a set will add an ID, or remove it.
-    func reminder(of set: ChangeSet, adding: Bool, _ id: String, in place: EnvironmentID) -> Phrase
-    {
-        (adding ? Phrase.setAddsID : .setRemovesID)(
-            set.id,
-            TextRules.abridged(id),
+    /// Says that a set will add some IDs, or remove them.
+    func reminder(
+        of stored: StoredChangeSet,
+        adding: Bool,
+        _ ids: [String],
+        in place: EnvironmentID
+    ) -> Phrase {
+        let set = stored.set
+        let time =
             set.at.map { Phrase.atTime(self.scheduledTime($0, of: set.organization)) }
-                ?? .afterApproval,
+            ?? .afterApproval
+        let others = (SegmentPatch(stored.parts)?.count ?? 0) - ids.count
+        return (adding ? Phrase.setAddsID : .setRemovesID)(
+            set.id,
+            ids.shortList { TextRules.abridged($0) },
+            others > 0 ? Phrase.withOtherIDs(time, others) : time,
             set.at == nil ? Phrase.rejectCommand(set.id, place) : .cancelCommand(set.id)
         )
     }
@@ -41,9 +49,9 @@ extension PlanningContext {
             else { return nil }
             let ids = lists[object] ?? IDSet(listed(object) ?? [])
             lists[object] = ids
-            return patch.removed.first(where: ids.contains).map {
-                self.reminder(of: stored.set, adding: false, $0, in: patch.environment)
-            }
+            let lost = patch.removed.filter(ids.contains)
+            guard !lost.isEmpty else { return nil }
+            return self.reminder(of: stored, adding: false, lost, in: patch.environment)
         }
     }
 

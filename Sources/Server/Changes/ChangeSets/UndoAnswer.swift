@@ -10,7 +10,7 @@ internal import Service
 
 extension UndoRequest: ChangeSetRequest {
     /// The source of its change set.
-    static let source = "undo"
+    static let source = ChangeSet.undoSource
 
     package var readsRecords: Bool { true }
 

@@ -83,6 +83,7 @@ struct ProtectedChanges: Sendable {
                 self.segments[object] = SegmentStopSearch(
                     of: object.subject,
                     in: place,
+                    from: change.before,
                     to: change.after,
                     archived: archived,
                     context.store,

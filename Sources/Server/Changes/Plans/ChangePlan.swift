@@ -245,7 +245,7 @@ extension ChangePlan {
         guard others.hasWaitingChanges(in: organization) else { return }
         var next = self.after
         // The dry run of a single write has done this.
-        if self.isAtomic { next.follow(self.effects, of: organization) }
+        if self.isAtomic { next.follow(self.effects, of: organization, source: self.source) }
         var intended = IntendedChange(asked, effects: self.effects)
         let dueSteps = next.takeDueSteps(after: self.effects, since: self.before)
         // A set is merged with each step in turn, which can fail where one merge with all would not.

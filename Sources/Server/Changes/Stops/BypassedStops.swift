@@ -113,8 +113,10 @@ struct BypassedStops {
             guard stops.contains(key) else {
                 return lacking(stops.compactMap { changed($0) ?? stored($0) })
             }
-            guard let field = stored(key)?.field, document != nil else { return [] }
-            let named = result.ids(givenIn: field).subtracting(flag.ids(givenIn: field))
+            guard document != nil, name == ObjectFields.included else { return [] }
+            let named = after.ids(passing: key, in: result).subtracting(
+                before.ids(passing: key, in: flag)
+            )
             return named.isEmpty ? [] : found(name).filter(named.contains)
         }
         return Dictionary(uniqueKeysWithValues: SegmentStopSearch.lists.map { ($0, passed($0)) })
@@ -143,13 +145,15 @@ extension FlagStore {
             let lookup = { self.segment(place, $0)?.definition }
             for (key, ids) in lists {
                 let new = ids.subtracting(left[place]?[key] ?? [])
-                guard !new.isEmpty, let field = lookup(key)?.field else { continue }
+                guard !new.isEmpty else { continue }
                 for name in self.flags(reachedFrom: [.segment(key)], in: place).prefix(
                     ChangeImpact.flagsMax
                 ) {
                     guard let flag = self.flag(place, name)?.flag, flag.isServing,
-                        SegmentReach(of: [flag], segment: lookup).stopping.contains(key),
-                        case let named = flag.ids(givenIn: field).intersection(new), !named.isEmpty
+                        case let reach = SegmentReach(of: [flag], segment: lookup),
+                        reach.stopping.contains(key),
+                        case let named = reach.ids(passing: key, in: flag).intersection(new),
+                        !named.isEmpty
                     else { continue }
                     warnings.append(
                         .namedIDsPass(name, named.map(\.json).sorted().shortList { $0 }, key)

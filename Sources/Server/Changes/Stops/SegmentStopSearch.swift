@@ -21,11 +21,13 @@ struct SegmentStopSearch: Sendable {
     /// `nil` if the other version has all exclusions, and all members of a segment for which a flag is off.
     ///
     /// - Parameters:
+    ///   - start: the version that the other one replaces, which earlier schedules can have changed.
     ///   - archived: the flags that are in the archive afterwards, from which they can return.
     ///   - mustStay: whether the entries that a change has added must stay.
     init?(
         of key: String,
         in place: EnvironmentID,
+        from start: Value,
         to version: Value,
         archived: [FlagKey: Flag],
         _ store: FlagStore,
@@ -34,7 +36,9 @@ struct SegmentStopSearch: Sendable {
         guard let present = store.segment(place, key)?.definition else { return nil }
         let document = present.joined(with: []).document
         for name in Self.lists {
-            let lacking = Set(Self.list(name, of: document)).subtracting(
+            let lacking = Set(Self.list(name, of: document)).intersection(
+                Self.list(name, of: start)
+            ).subtracting(
                 Self.list(name, of: version)
             )
             self.open[name] = lacking.isEmpty ? nil : lacking

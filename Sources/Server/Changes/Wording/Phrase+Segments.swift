@@ -54,6 +54,10 @@ extension Phrase {
     )
     static let atTime = Phrase(en: "at {0}", es: "el {0}")
     static let afterApproval = Phrase(en: "once it is approved", es: "cuando se apruebe")
+    static let withOtherIDs = Phrase(
+        en: "{0}, and has other IDs too ({1})",
+        es: "{0}, y también tiene otros ID ({1})"
+    )
     static let nowRunsAfter = Phrase(
         en: "this now runs after change set {0}, which does the opposite for {1}: move that too",
         es:
@@ -65,9 +69,9 @@ extension Phrase {
             "esto ahora se ejecuta antes del conjunto de cambios {0}, que hace lo contrario con {1}: muévelo también"
     )
     static let namedIDsPass = Phrase(
-        en: "flag {0} stays on for {1}, because a target or an override comes before segment {2}",
+        en: "flag {0} stays on for {1}, because it names them ahead of segment {2}",
         es:
-            "el flag {0} sigue encendido para {1}, porque un target o un override va antes del segmento {2}"
+            "el flag {0} sigue encendido para {1}, porque los nombra antes del segmento {2}"
     )
     static let rulesStillInclude = Phrase(
         en:
