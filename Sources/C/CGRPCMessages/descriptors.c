@@ -8771,7 +8771,7 @@ static const cgrpc_file files[] = {
         "bandera.flags.v1.ChangeTally "
         "bandera.flags.v1.ChangeConflict ",
         "\012"
-        "!bandera/flags/v1/changesets.proto\022\020bandera.flags.v1\042\203\010\012"
+        "!bandera/flags/v1/changesets.proto\022\020bandera.flags.v1\042\276\010\012"
         "\011ChangeSet\022\020\012"
         "\002id\030\001 \001(\004B\000R\002id\022\042\012"
         "\014organization\030\002 \001(\011R\014organization\0226\012"
@@ -8806,7 +8806,9 @@ static const cgrpc_file files[] = {
         "\023first_created_at_ms\030\031 \001(\003B\000R\020firstCreatedAtMs\022\036\012"
         "\011mergeable\030\032 \001(\010B\000R\011mergeable\022@\012"
         "\013list_counts\030\033 \003(\0132\035.bandera.flags.v1.ChangeTallyB\000R\012"
-        "listCounts:\000B\013\012"
+        "listCounts\022\034\012"
+        "\010segments\030\034 \003(\011B\000R\010segments\022\033\012"
+        "\010first_id\030\035 \001(\004B\000R\007firstId:\000B\013\012"
         "\011scheduledB\012"
         "\012"
         "\010finished\042Y\012"
@@ -8838,7 +8840,7 @@ static const cgrpc_file files[] = {
         "\030CHANGE_SET_STATE_APPLIED\020\004\022\036\012"
         "\032CHANGE_SET_STATE_CANCELLED\020\005\022\033\012"
         "\027CHANGE_SET_STATE_FAILED\020\006\032\000Bh\012"
-        "\020bandera.flags.v1B\017ChangeSetsProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\266\036\012"
+        "\020bandera.flags.v1B\017ChangeSetsProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\365\037\012"
         "a\012"
         "\001\014\022\003\000\000\000\032W Change sets: changes of one organization that take effect together, at once or later.\012"
         "\012"
@@ -8950,6 +8952,12 @@ static const cgrpc_file files[] = {
         "p\012"
         "\004\004\000\002\032\022\003\000\000\000\032c Those of the `counts` that only store more of a long list, after the first change of its segment.\012"
         "\012"
+        ">\012"
+        "\004\004\000\002\033\022\003\000\000\000\0321 The keys of the first segments that it changes.\012"
+        "\012"
+        "}\012"
+        "\004\004\000\002\034\022\003\000\000\000\032p With `first_created_at_ms`, the ID of that submission; 0 if a move has passed another schedule of its objects.\012"
+        "\012"
         "3\012"
         "\002\004\001\022\003\000\000\000\032( An approval of a scheduled change set.\012"
         "\012"
@@ -9006,7 +9014,7 @@ static const cgrpc_file files[] = {
         "K\012"
         "\004\004\003\002\010\022\003\000\000\000\032> The first ID of a segment for which the two do the opposite.\012"
         "b\006proto3",
-        5777,
+        6027,
     },
     {
         "bandera/client/v1/changes.proto",

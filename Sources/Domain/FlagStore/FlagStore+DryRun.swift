@@ -41,17 +41,24 @@ extension FlagStore {
     ) throws(Refusal) -> [Effect] {
         self.time = max(self.time, stamp.time)
         let effects = try self.perform(proposal, as: stamp)
-        self.follow(effects, of: proposal.environment.organization)
+        self.follow(
+            effects,
+            of: proposal.environment.organization,
+            from: ChangeOrigin(isApproved: true)
+        )
         return effects
     }
 
     /// Carries the effects of a trial into the changes that wait.
-    package mutating func follow(_ effects: [Effect], of organization: String, source: String = "")
-    {
+    package mutating func follow(
+        _ effects: [Effect],
+        of organization: String,
+        from origin: ChangeOrigin = ChangeOrigin()
+    ) {
         _ = self.followWaitingChanges(
             of: organization,
             after: effects,
-            source: source,
+            planned: origin,
             self.nextStamp
         )
     }
@@ -85,11 +92,11 @@ extension FlagStore {
     package func scheduling(
         _ parts: [ChangePart],
         at time: Timestamp,
-        source: String,
+        from origin: ChangeOrigin,
         _ stamp: CommandStamp
     ) -> FlagStore {
         guard var stored = self.schedule(of: parts, at: time, stamp) else { return self }
-        stored.set.source = source
+        (stored.set.source, stored.set.succession) = (origin.source, origin.succession)
         var store = self
         _ = store.keep(stored)
         return store

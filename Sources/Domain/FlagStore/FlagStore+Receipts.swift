@@ -64,7 +64,7 @@ extension FlagStore {
             var set = self.changeSet(id, of: submission.organization)?.set
         else { return nil }
         (set.reason, set.environments, set.flags, set.counts) = ("", [], [], [])
-        set.listCounts = []
+        (set.listCounts, set.segments) = ([], [])
         return set
     }
 

@@ -85,8 +85,11 @@ package struct IDList: Equatable, Sendable {
                 try self.readColumn(header.column, of: rows[header.row...])
                 var others = rows[header.row].cells
                 others.remove(at: header.column)
+                let hasNames =
+                    column.isEmpty && Self.rank(of: self.heading, among: ["name", "nombre"]) != nil
                 self.rival = others.first { heading in
-                    Self.endsInID(heading) && Self.rank(of: heading, among: names) != nil
+                    Self.endsInID(heading)
+                        && (hasNames || Self.rank(of: heading, among: names) != nil)
                 }
                 if column.isEmpty,
                     source.hiddenColumns.contains(where: { $0.contains(header.column) })
@@ -298,7 +301,9 @@ package struct IDList: Equatable, Sendable {
         {
             titles = 0
         }
-        if cells.count > titles + 1, Self.endsInID(cells[titles]), !Self.endsInID(cells[titles + 1])
+        if cells.count > titles + 1,
+            Self.endsInID(cells[titles]) && !Self.endsInID(cells[titles + 1])
+                || Self.namesCompanies(cells[titles])
         {
             titles += 1
         }

@@ -27,4 +27,6 @@ enum ChangeLimits {
     static let repeatedScheduleMillisecondsMax: Int64 = 300_000
     /// Plans that an import of companies creates.
     static let importPlansMax = 20
+    /// The earlier schedules of a plan that get a warning each; more share one.
+    static let earlierSetsNamedMax = 3
 }

@@ -187,11 +187,114 @@ struct BypassedStopsTests {
         #expect(warnings.contains(#"flag pay stays on for "vera","#), "\(warnings)")
     }
 
-    @Test func filesNameTheScheduledEditOfAListThatTheyAbandon() throws {
+    @Test func filesNameTheProposedEditOfAListThatTheyAbandon() throws {
         try self.send("apply", ["blocked": ["bob"]], Self.off(for: "blocked"))
-        let id = try self.admin.run("segment add blocked ana --at 1h")["id"]
+        let id = try self.admin.run("segment add blocked ana --propose")["id"]
         let warnings = try self.send("apply", ["fraud": ["bob"]], Self.off(for: "fraud")).error
-        #expect(warnings.contains("change set \(id),") && warnings.contains("no longer names"))
+        #expect(warnings.contains("proposal \(id) ") && warnings.contains("no longer names"))
+    }
+
+    /// Sends a blocklist ahead of a list of pilots.
+    @discardableResult
+    private func commit(
+        _ options: String = "",
+        blocked: (key: String, ids: [String]) = ("blocked", ["bob"]),
+        pilots: (key: String, ids: [String]) = ("pilots", ["ana", "bob"]),
+        _ more: String = ""
+    ) throws -> User.Outcome {
+        try self.send(
+            "apply --source git \(options)",
+            [blocked.key: blocked.ids, pilots.key: pilots.ids],
+            "rules: ['segment \(blocked.key) -> off', 'segment \(pilots.key)'], \(more)"
+        )
+    }
+
+    @Test(arguments: ["", "--prune"]) func aRenameBringsNoRemovedIDBack(options: String) throws {
+        try self.commit()
+        try self.admin.run("segment remove pilots ana")
+        try self.admin.run("segment remove blocked bob")
+        let pilots = try self.commit(options, pilots: ("beta", ["ana", "bob"])).error
+        #expect(pilots.contains(#"off for "ana", which somebody has taken out"#), "\(pilots)")
+        let blocked = try self.commit(options, blocked: ("fraud", ["bob"])).error
+        #expect(blocked.contains(#"on for "bob", which somebody has taken out"#), "\(blocked)")
+        try self.commit(options, blocked: ("fraud", []), pilots: ("beta", ["bob", "eva"]))
+        #expect(try self.served("ana", "bob", "eva") == [false, true, true])
+    }
+
+    @Test func filesThatHaveHadARemovalCanEndIt() throws {
+        try self.commit()
+        try self.admin.run("segment remove pilots ana")
+        try self.commit(pilots: ("pilots", ["bob"]))
+        try self.commit(pilots: ("beta", ["ana", "bob"]))
+        #expect(try self.served("ana") == [true])
+    }
+
+    @Test(arguments: [
+        "add blocked ana", "remove blocked bob", "add pilots eva", "remove pilots ana",
+    ])
+    func aRenameOrphansNoSchedule(edit: String) throws {
+        try self.commit()
+        let id = try self.admin.run("segment \(edit) --at 1h")["id"]
+        let rename = {
+            try self.commit(blocked: ("fraud", ["bob"]), pilots: ("beta", ["ana", "bob"]))
+        }
+        #expect(try rename().error.contains("would not follow change set \(id)"))
+        try self.admin.run("schedule cancel \(id)")
+        #expect(try rename().status == 0)
+    }
+
+    @Test func aTesterVoidsNoScheduledBlock() throws {
+        try self.commit()
+        try self.admin.run("segment add blocked ana --at 1h")
+        #expect(try self.commit("", "targets: [{variation: 'on', values: [eva]}]").status == 0)
+        #expect(try self.commit("", "targets: [{variation: 'on', values: [ana]}]").status != 0)
+    }
+
+    @Test func aBlockThatEndsBeforeARenameIsNotCopied() throws {
+        try self.commit()
+        try self.admin.run("segment add blocked ana")
+        try self.admin.run("segment add blocked eva --at 10m")
+        try self.admin.run("segment remove blocked ana eva --at 20m")
+        let outcome = try self.commit("--at 30m", blocked: ("fraud", ["bob"]))
+        #expect(outcome.status == 0, "\(outcome.error)")
+    }
+
+    @Test(arguments: ["", "--at 2h"]) func anEditAfterARenameSaysThatItIsIdle(time: String) throws {
+        try self.commit()
+        try self.commit(time.isEmpty ? "" : "--at 1h", blocked: ("fraud", ["bob"]))
+        let answer = try self.admin.output("segment add blocked ana \(time) -o table")
+        #expect(answer.contains("no flag uses it") && !answer.contains("lose"), "\(answer)")
+    }
+
+    @Test(arguments: [
+        ("staff: plan in A -> on", "crew: plan in A -> on", true),
+        ("staff: plan in A, B -> on", "staff: plan in A -> on", true),
+        ("staff: plan in A -> on", "staff: plan in A, B -> on", false),
+    ])
+    func aRuleAheadIsKnownByItsUsers(old: String, new: String, isWritten: Bool) throws {
+        let commit = { (rule: String) in
+            let rules = "rules: ['\(rule)', 'segment blocked -> off']"
+            return try self.send("apply --source git", ["blocked": ["bob"]], rules)
+        }
+        _ = try commit(old)
+        try self.admin.run("segment add blocked ana")
+        let outcome = try commit(new)
+        #expect(isWritten ? outcome.status == 0 : outcome.error.contains("might no longer be off"))
+    }
+
+    @Test(arguments: ["staff", "crew"], ["ana", "eva"])
+    func aListAheadIsLikeTesters(key: String, id: String) throws {
+        let commit = { (options: String, key: String, ids: [String]) in
+            let rules = "rules: ['segment \(key) -> on', 'segment blocked -> off']"
+            return try self.send("apply --source git \(options)", ["blocked": [], key: ids], rules)
+        }
+        _ = try commit("", "staff", ["zoe"])
+        _ = try commit("--at 1h", key, ["zoe", id])
+        let warnings = try self.admin.command("segment add blocked ana zoe").error
+        #expect(warnings.contains("this stops") == (id == "ana"), "\(warnings)")
+        #expect(warnings.contains(#"stays on for "zoe","#), "\(warnings)")
+        try self.admin.run("segment add blocked kim")
+        #expect(try commit("", key, ["zoe", "kim"]).error.contains(#"be off for "kim""#))
     }
 
     @Test(arguments: ["", "--source git"])

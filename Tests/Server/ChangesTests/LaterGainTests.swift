@@ -14,6 +14,13 @@ struct LaterGainTests {
         return team
     }
 
+    @Test func theRemovalOfAnAuthorNamesTheLaterGain() throws {
+        let team = try ReleaseTeam()
+        try team.ana.run("flag disable pay --at 1h")
+        try team.ben.run("flag rollout pay 100 --at 2h")
+        #expect(try team.warnings("member remove ana").contains("this changes the result of"))
+    }
+
     @Test func aScheduledSwitchSuggestsNoImmediateLaunch() throws {
         let admin = try Acme.start()
         for command in ["create pay", "on pay --plan A --at 1h"] {

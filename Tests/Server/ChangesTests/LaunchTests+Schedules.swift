@@ -18,6 +18,26 @@ extension LaunchTests {
         #expect(try self.served("--plan B") == [false])
     }
 
+    @Test(arguments: ["move # --at now", "move # --at 30m", "move # --at 90m", "take-over #"])
+    func anAccessStillEndsAfterItsStartWasMoved(command: String) throws {
+        let start = try self.admin.run("flag on pay --user u --at 1h")["id"]
+        try self.run("flag off pay --user u --at 2h")
+        let answer = try self.admin.addMember("eva")
+            .command("schedule \(command.replacing("#", with: "\(start)"))")
+        #expect(!answer.error.contains("this stops"), "\(answer.error)")
+        for (minutes, isOn) in [(100, true), (30, false)] {
+            self.admin.cluster.skip(.seconds(minutes * 60))
+            #expect(try self.served("") == [isOn])
+        }
+    }
+
+    @Test func aScheduleKeepsTheEditOfOneThatIsMovedAheadOfIt() throws {
+        let moved = try self.admin.run("flag on pay --company bank --at 3h")["id"]
+        try self.run("flag on pay --company shop --at 2h", "schedule move \(moved) --at 1h")
+        self.admin.cluster.skip(.seconds(2 * 3_601))
+        #expect(try self.served("--company bank") == [true])
+    }
+
     @Test func aReleaseNamesTheProposalThatItsSecondStepStops() throws {
         try self.run("flag on pay", "flag on pay --plan A")
         let id = try self.admin.run("\(Self.promote) --propose")["id"]

@@ -126,6 +126,15 @@ struct LongListTests {
         #expect(try self.included().isEmpty)
     }
 
+    @Test(arguments: ["Company\nglobex", "Company ID,Name\nglobex,Globex Inc"])
+    func aNewSegmentListsTheCompaniesOfItsFile(file: String) throws {
+        try self.admin.command("segment add firms -f -", input: file)
+        let segment = try self.admin.run("segment get firms")
+        #expect(segment["attribute"] == "company" && segment["included"] == ["globex"])
+        let users = try self.admin.command("segment add firms -f -", input: "User ID,Name\nu1,Ana")
+        #expect(users.error.contains("User ID"), "\(users.error)")
+    }
+
     @Test func aColumnOfCompaniesIsNoListOfUsers() throws {
         try self.apply(Self.ids(3))
         let add = { (key: String) in

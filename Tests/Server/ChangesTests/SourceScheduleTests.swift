@@ -23,6 +23,22 @@ struct SourceScheduleTests {
         try self.admin.changeSet(id)["change_set"]["state"]
     }
 
+    @Test func twoSchedulesOfOneTimeAreAmendedInTheirOrder() throws {
+        let commit = { (user: User, options: String, tag: String, text: String, share: Int) in
+            let file = """
+                flags:
+                  - {key: a, tags: [\(tag)]}
+                  - {key: b, description: \(text), rollout_percentage: \(share)}
+                """
+            return try user.command("apply -f - --source two \(options) -o json", input: file).json
+        }
+        _ = try commit(self.admin, "", "old", "old", 1)
+        let time = try commit(self.first.user, "--propose --at 1d", "x", "new", 1)["at"].string
+        _ = try commit(self.admin, "--propose --at \(time)", "y", "new", 2)
+        let warnings = try commit(self.admin, "", "old", "new", 2)["warnings"].description
+        #expect(warnings.contains("replaces") && !warnings.contains("this stops"), "\(warnings)")
+    }
+
     @Test func aRevertCancelsTheSchedule() throws {
         var git = self.first
         let id = try git.merge("other", ["description": "new"], "--at 2d")["change_set"]

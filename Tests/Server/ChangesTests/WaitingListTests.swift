@@ -136,6 +136,62 @@ struct WaitingListTests {
         )
     }
 
+    @Test func oneIDIsKeptAsTheReminderSays() throws {
+        try self.admin.run("segment remove beta a b --at 1h")
+        let warnings = try self.admin.command("segment add beta a").error
+        let option = try #require(warnings.firstMatch(of: /\((--at \S+)\)/)?.1)
+        try self.admin.run("segment add beta a \(option)")
+        #expect(try self.members(after: 1) == ["a"])
+    }
+
+    @Test func aScheduleTakesNoIDOutOfAProposal() throws {
+        let id = try self.author.run("segment remove beta a b --propose")["id"]
+        try self.admin.run("segment remove beta a --at 10m")
+        try self.admin.run("segment add beta a --at 20m")
+        #expect(try self.members(after: 1) == ["a", "b"])
+        try self.reviewer.run("proposal approve \(id) --yes")
+        #expect(try self.members().isEmpty)
+    }
+
+    @Test func schedulesOfOtherIDsAreNotNamedOneByOne() throws {
+        for hour in 1...5 { try self.admin.run("segment add beta s\(hour) --at \(hour)h") }
+        let counts = try ["c", "d --at 30m", "e --at 9h"].map {
+            try self.admin.run("segment add beta \($0)")["warnings"].array.count
+        }
+        #expect(counts == [0, 0, 1])
+        #expect(try self.admin.command("segment add beta a --only --yes").error.contains("add d"))
+        #expect(try self.admin.output("schedule list -o table").contains("put 1 segment: beta"))
+    }
+
+    @Test func aPartIsNoList() throws {
+        #expect(try self.admin.outcome("segment add beta.part-01 c").error.contains("reserved"))
+    }
+
+    @Test(arguments: ["", "--at 1h"], [true, false])
+    func onlyAnEditWithoutApprovalStopsALaunch(time: String, isApproved: Bool) throws {
+        try self.admin.run("flag create pay")
+        let launch = try self.author.run("flag on pay --segment beta --propose \(time)")["id"]
+        let edit = try self.author.run("segment add beta c \(isApproved ? "--propose" : "")")
+        #expect(edit["warnings"].array.contains { $0.string.contains("\(launch)") } != isApproved)
+        if isApproved { try self.reviewer.run("proposal approve \(edit["id"]) --yes") }
+        _ = try self.reviewer.outcome("proposal approve \(launch) --yes")
+        self.admin.cluster.skip(.seconds(3_601))
+        #expect(try (self.admin.run("evaluate pay --user c")["value"] == true) == isApproved)
+    }
+
+    @Test func anApprovedEditOutdatesNoProposalOfAFlag() throws {
+        try self.admin.run("flag create pay")
+        try self.admin.run("flag on pay --segment beta")
+        try self.admin.run("environment put acme/production --approvals 1")
+        let id = try self.author.run("flag update pay --rollout 5 --propose")["revision"]
+        let edit = try self.author.run("segment add beta c --propose")["id"]
+        let plan = try self.reviewer.output("proposal approve \(edit) --dry-run -o table")
+        #expect(plan.contains("segment beta") && !plan.contains("proposal"), "\(plan)")
+        let answer = try self.reviewer.output("proposal approve \(edit) --yes -o table")
+        #expect(answer.contains("undo \(edit) --propose"), "\(answer)")
+        try self.reviewer.run("proposal approve \(id) --yes")
+    }
+
     @Test func aFileNamesTheScheduleThatRemovesItsID() throws {
         let id = try self.admin.run("segment remove beta a --at 1h")["id"]
         let file = "segments: [{key: beta, included: [a, b]}]"
@@ -233,7 +289,7 @@ struct WaitingListTests {
             store = store.scheduling(
                 SegmentPatch(environment: place, key: "beta", added: ids).parts(basedOn: nil),
                 at: time,
-                source: ChangeSet.listSource,
+                from: ChangeOrigin(source: ChangeSet.listSource),
                 CommandStamp(revision: id, time: store.time, actor: "operator/dev")
             )
         }

@@ -14,8 +14,7 @@ package struct IntendedChange: Sendable {
     package var outlook: Outlook?
     /// The author, if it is only proposed.
     package var proposer: String?
-    /// As in `ChangeSet`.
-    package var source = ""
+    package var origin = ChangeOrigin()
     /// The obstacles that it adds to waiting changes, by their IDs.
     package var obstacles: [Revision: Obstacle] = [:]
     /// What some waiting sets will still do against its request, by their IDs, unless it stops them.
@@ -74,13 +73,15 @@ extension FlagStore {
         let consequences = self.consequences(
             in: organization,
             of: change.effects,
-            source: change.source
+            planned: change.origin
         )
         for (id, conflict) in consequences.conflicts { conflicts[id] = conflict }
         let merged = Dictionary(consequences.merged.map { ($0.set.id, $0) }) { $1 }
-        let abandoned = change.effects.abandonedSegments
+        lazy var abandoned = change.effects.abandonedSegments
+        let source = change.origin.source
         let unmerged =
-            change.outlook?.conflicts(in: organization, with: change.effects) ?? Set(conflicts.keys)
+            change.outlook?.conflicts(in: organization, with: change.effects, from: change.origin)
+            ?? Set(conflicts.keys)
         let dependents = self.dependents(stoppedWith: conflicts.keys, of: organization)
         return waiting.sorted { $0.key < $1.key }.compactMap { id, stated -> Phrase? in
             let claims = stated.joined
@@ -104,19 +105,22 @@ extension FlagStore {
                 {
                     return .stopsSchedule(name, conflict.object)
                 }
+                if mine < theirs, stored.isSegmentPatch, source == ChangeSet.listSource {
+                    return nil
+                }
                 // These have planned on the results of the earlier set.
                 if mine >= theirs,
-                    [ChangeSet.switchSource, ChangeSet.listSource].contains(change.source)
+                    [ChangeSet.switchSource, ChangeSet.listSource].contains(source)
                 {
                     return nil
                 }
                 guard let object = own.sharedObject(with: claims, among: FlagPatch.lists) else {
                     return nil
                 }
-                let (later, source) = mine < theirs ? (claims, set.source) : (own, change.source)
+                let (later, maker) = mine < theirs ? (claims, set.source) : (own, source)
                 // The steps of a release state whole lists.
                 let isMerged =
-                    source.isEmpty
+                    maker.isEmpty
                     && later.objects[object].map { $0.isEdit && !$0.fields.contains(.release) }
                         == true
                 return (isMerged || isCarried ? Phrase.editsCombined : .laterReplaces)(
@@ -128,13 +132,17 @@ extension FlagStore {
                 guard change.at == nil, change.proposer == nil else { return change.reminders[id] }
                 if let object = dependents[id] { return .stopsSchedule(name, object.phrase) }
                 if let ids = merged[id]?.ids(leftOutSince: stored) {
-                    return .leavesOutIDs(name, ids)
+                    let warning = Phrase.leavesOutIDs(name, ids)
+                    return change.reminders[id].map { .nextReason(warning, $0) } ?? warning
                 }
                 if let reminder = change.reminders[id] { return reminder }
                 if self.addsException(change.effects, against: stored) {
                     return .exceptionHolds(name)
                 }
-                guard set.at != nil else { return nil }
+                // Edits of IDs meet only in the IDs of a reminder.
+                guard set.at != nil, !stored.isSegmentPatch || source != ChangeSet.listSource else {
+                    return nil
+                }
                 return own.sharedObject(with: claims).map {
                     .stillRuns(name, $0.phrase, Phrase.cancelCommand(id))
                 }

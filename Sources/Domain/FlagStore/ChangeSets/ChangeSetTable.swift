@@ -19,8 +19,8 @@ package struct StoredChangeSet: Hashable, Sendable {
     /// The set with other parts, and their counts.
     func with(portions: [[ChangePart]]) -> StoredChangeSet {
         var stored = StoredChangeSet(self.set, portions: portions)
-        (stored.set.counts, stored.set.listCounts) = ([], [])
-        stored.set.countLists(in: portions.joined())
+        (stored.set.counts, stored.set.listCounts, stored.set.segments) = ([], [], [])
+        stored.set.summarizeLists(in: portions.joined())
         for portion in portions { stored.set.summarize(portion) }
         return stored
     }

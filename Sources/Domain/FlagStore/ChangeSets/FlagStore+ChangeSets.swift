@@ -100,23 +100,19 @@ extension FlagStore {
         guard submission.replaces != .zero, submission.replaces != answer else {
             return try self.accept(stored, endingWith: submission.portion, as: answer, stamp)
         }
-        let keepsDependents = self.keepsDependents(
+        stored.set.succession = self.succession(
             of: submission.replaces,
             in: stored.set.organization,
-            with: stored.parts,
-            at: submission.at
+            by: stored.parts,
+            at: submission.at,
+            isProposal: stamp.isProposal
         )
-        if keepsDependents,
-            let replaced = self.changeSets[stored.set.organization, submission.replaces]?.set
-        {
-            stored.set.firstCreatedAt = replaced.firstCreatedAt ?? replaced.createdAt
-        }
         var store = self
         let withdrawn = try store.withdraw(
             submission.replaces,
             of: stored.set.organization,
             for: answer,
-            keepsDependents: keepsDependents,
+            keepsDependents: stored.set.succession != nil,
             stamp
         )
         // The discussion goes on where it has the same readers.
@@ -274,7 +270,7 @@ extension FlagStore {
             stored.set.count == portion.offset, !portion.parts.isEmpty
         else { throw Refusal(code: .stale, message: .stagingLost) }
         if self.rules.mergesWaitingChanges {
-            stored.set.countLists(in: portion.parts, after: stored.portions.last?.last)
+            stored.set.summarizeLists(in: portion.parts, after: stored.portions.last?.last)
         }
         stored.append(portion.parts)
         stored.set.summarize(portion.parts)

@@ -6,12 +6,12 @@ extension FlagStore {
     mutating func followWaitingChanges(
         of organization: String,
         after effects: [Effect],
-        source: String = "",
+        planned: ChangeOrigin = ChangeOrigin(),
         _ stamp: CommandStamp
     ) -> [Effect] {
         guard self.rules.followsWaitingChanges else { return [] }
         var noted = self.rebaseProposals(of: organization, after: effects)
-        let (conflicts, merged) = self.consequences(in: organization, of: effects, source: source)
+        let (conflicts, merged) = self.consequences(in: organization, of: effects, planned: planned)
         for stored in merged { noted += self.replaceParts(of: stored) }
         for (id, conflict) in conflicts {
             guard var stored = self.changeSets[organization, id] else { continue }
@@ -41,24 +41,16 @@ extension FlagStore {
         return effects
     }
 
-    /// The waiting change sets that conflict with effects, by ascending ID.
-    package func conflicts(
-        in organization: String,
-        with effects: [Effect]
-    ) -> [(id: Revision, conflict: ChangeConflict)] {
-        self.consequences(in: organization, of: effects).conflicts
-    }
-
-    /// Those conflicts, and the sets that have other parts after a merge with the effects.
+    /// The waiting sets that conflict with effects, by ascending ID, and those that have other parts after a merge with them.
     ///
     /// Scheduled sets do not conflict with each other: 25 % on Monday and 50 % on Tuesday is one plan. A
     /// set prepares the way for a reviewed one only if it is approved, or was in the plan that reviewers saw.
     ///
-    /// - Parameter source: that of a set which is only planned, and so is not among its effects.
+    /// - Parameter planned: the origin of a change that is only planned.
     package func consequences(
         in organization: String,
         of effects: [Effect],
-        source: String = ""
+        planned: ChangeOrigin
     ) -> (conflicts: [(id: Revision, conflict: ChangeConflict)], merged: [StoredChangeSet]) {
         guard let waiting = self.changeSets.claims[organization] else { return ([], []) }
         let merges = self.rules.mergesWaitingChanges
@@ -73,8 +65,8 @@ extension FlagStore {
         }.map {
             (change: $0, dependents: self.flags(dependingOn: [$0.object], in: organization))
         }
-        let source = applied?.source ?? source
-        let isByPeople = merges && source != ChangeSet.fileSource
+        let origin = ChangeOrigin(of: effects, planned: planned)
+        let isByPeople = merges && origin.source != ChangeSet.fileSource
         var lists = ListGuard(by: isByPeople ? changes : [:], in: self)
         var merge = WaitingMerge(in: self)
         var merged: [StoredChangeSet] = []
@@ -99,23 +91,27 @@ extension FlagStore {
                 changes.count <= claims.objects.count
                 ? changes.keys.filter { claims.objects[$0] != nil } : Array(claims.objects.keys)
             let shared = objects.flatMap { changes[$0] ?? [] }
-            let areSchedules = applied?.at != nil && set.at != nil
+            // A schedule that is moved, also to now, stays the one on which later ones were planned.
+            let first = origin.succession?.submission
+            let isPlannedOn = !set.source.isEmpty && first.map { $0 < (set.plannedAt, id) } == true
+            let areSchedules = set.at != nil && (applied?.at != nil || isPlannedOn)
             var rebased = stored
             var isMerged = false
-            if let applied, areSchedules {
+            if areSchedules, let submission = first ?? applied?.submission {
+                let isUnplanned = submission > (set.plannedAt, id)
                 isMerged =
-                    merges && (set.lacksResults(of: applied) || stored.isSegmentPatch)
+                    merges && (isUnplanned && !set.source.isEmpty || stored.isSegmentPatch)
                     && merge.carry(shared, into: &rebased, claims, keepsPatch: true).isEmpty
-                if !isMerged, (applied.createdAt, applied.id) > (set.plannedAt, id),
+                if !isMerged, isUnplanned,
                     let conflict = self.conflict(of: stored, withUnplanned: effects)
                 {
                     return (id, conflict)
                 }
                 // Not the IDs: a set gets its ID while it is staged, and nobody sees it.
                 let wasShown =
-                    applied.createdAt < set.createdAt
+                    submission.time < set.createdAt
                     && segments.allSatisfy { claims.used.contains($0.change.object) }
-                if applied.isApproved || !isReviewed || wasShown {
+                if origin.isApproved || !isReviewed || wasShown {
                     if rebased.portions != stored.portions { merged.append(rebased) }
                     // A schedule between the two, with which a switch was planned, can have stopped.
                     guard set.isSwitch, !isMerged else { return nil }
@@ -130,7 +126,7 @@ extension FlagStore {
                     shared,
                     into: &rebased,
                     claims,
-                    keepsPatch: source == ChangeSet.undoSource
+                    keepsPatch: origin.isScheduled || origin.source == ChangeSet.undoSource
                 )
             } else if !isMerged {
                 conflicts = shared.compactMap { claims.conflict(with: $0, isReviewed: isReviewed) }
@@ -138,7 +134,8 @@ extension FlagStore {
                     conflicts = [conflict]
                 }
             }
-            for (change, dependents) in isReviewed ? segments : []
+            // An edit without approvals must not decide whom a reviewed set reaches.
+            for (change, dependents) in isReviewed && !(merges && origin.isApproved) ? segments : []
             where dependents.contains(where: claims.depends(on:)) {
                 conflicts.append(change.conflict)
             }

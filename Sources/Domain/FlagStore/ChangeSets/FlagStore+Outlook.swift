@@ -52,10 +52,13 @@ package struct Outlook: Sendable {
         var objects = Set(
             earlier.isEmpty ? [] : parts?.flatMap { $0.objectsRead + $0.segmentObjects } ?? []
         )
+        let lists = parts?.allSatisfy { $0.object.kind == .segment } == true ? objects : []
         let relevant = earlier.reversed().map { stored in
             let own = stored.parts.reversed().filter { part in
                 guard parts != nil else { return true }
-                guard objects.contains(part.object) else { return false }
+                guard objects.contains(part.object) || present.drops(lists, with: part) else {
+                    return false
+                }
                 objects.formUnion(part.objectsRead + part.segmentObjects)
                 return true
             }
@@ -104,7 +107,11 @@ package struct Outlook: Sendable {
     }
 
     /// The waiting sets that conflict with a change that runs next; schedules have the edits of the earlier ones by then.
-    package func conflicts(in organization: String, with effects: [Effect]) -> Set<Revision> {
+    package func conflicts(
+        in organization: String,
+        with effects: [Effect],
+        from origin: ChangeOrigin
+    ) -> Set<Revision> {
         var (outlook, store) = (self, self.store)
         let done = Set(self.sets.map(\.set.id))
         store.changeSets.remove(of: organization) { done.contains($0.id) }
@@ -113,7 +120,9 @@ package struct Outlook: Sendable {
             guard !parts.elementsEqual(stored.parts) else { continue }
             store.changeSets.replaceParts(of: StoredChangeSet(stored.set, portions: [parts]))
         }
-        return Set(store.conflicts(in: organization, with: effects).map(\.id))
+        return Set(
+            store.consequences(in: organization, of: effects, planned: origin).conflicts.map(\.id)
+        )
     }
 
     /// The parts with the edits of the earlier schedules that were added after their set.
@@ -188,6 +197,15 @@ extension FlagStore {
             .compactMap { self.changeSets[organization, $0.id] }
     }
 
+    /// Whether a part takes one of some segments out of the rules of a flag.
+    fileprivate func drops(_ segments: Set<ChangedObject>, with part: ChangePart) -> Bool {
+        guard !segments.isEmpty, case .updateFlag(let place, let key, let patch) = part.command,
+            patch.rules != nil, let flag = self.flag(place, key)?.flag
+        else { return false }
+        return Set(flag.targeting.segmentKeys).subtracting(patch.values.targeting.segmentKeys)
+            .contains { segments.contains(ChangedObject(.segment, $0, in: place.environment)) }
+    }
+
     /// The state that some parts of a waiting set start from.
     package func outlook(for parts: [ChangePart], of set: ChangeSet) -> Outlook {
         guard let at = set.at else { return Outlook(self) }
@@ -248,19 +266,6 @@ extension FlagStore {
         }
     }
 
-    /// Whether a replacement makes the same changes as a schedule, and before all that were planned on it.
-    package func keepsDependents(
-        of id: Revision,
-        in organization: String,
-        with parts: some Sequence<ChangePart>,
-        at time: Timestamp?
-    ) -> Bool {
-        guard let time, let old = self.changeSets[organization, id],
-            old.parts.elementsEqual(parts, by: { $0.command == $1.command })
-        else { return false }
-        return self.dependents(of: old).allSatisfy { time < $0.set.at ?? time }
-    }
-
     /// Stops the schedules whose results depend on a set that ends without running.
     mutating func stopDependents(of set: ChangeSet, _ stamp: CommandStamp) -> [Effect] {
         guard let earlier = self.changeSets[set.organization, set.id] else { return [] }
@@ -283,7 +288,7 @@ extension ChangeSet {
     /// Whether it is proposed, or was approved.
     package var isReviewed: Bool { self.state == .proposed || self.isApproved }
 
-    fileprivate func runsBefore(_ other: ChangeSet) -> Bool {
+    func runsBefore(_ other: ChangeSet) -> Bool {
         (self.at ?? self.createdAt, self.id) < (other.at ?? other.createdAt, other.id)
     }
 }

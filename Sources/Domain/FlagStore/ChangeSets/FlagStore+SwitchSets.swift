@@ -157,18 +157,4 @@ extension ChangeSet {
     package static let promotionSource = "promote"
 
     var isSwitch: Bool { self.source == Self.switchSource }
-
-    /// Whether it was planned on earlier schedules, before this one was added.
-    func lacksResults(of earlier: ChangeSet) -> Bool {
-        !self.source.isEmpty && (earlier.createdAt, earlier.id) > (self.plannedAt, self.id)
-    }
-
-    /// Whether a plan of another set can have had its changes.
-    func wasSubmitted(before other: ChangeSet) -> Bool {
-        // The ID of a moved set does not tell the order within one millisecond.
-        (self.plannedAt, self.firstCreatedAt == nil ? self.id : .zero) < (other.createdAt, other.id)
-    }
-
-    /// The time of its first submission, before anybody moved it or took it over.
-    var plannedAt: Timestamp { self.firstCreatedAt ?? self.createdAt }
 }

@@ -22,35 +22,43 @@ struct ListGuard {
         let owner = stored.set.organization
         let used = self.segments ?? self.usedSegments(in: owner)
         self.segments = used
-        let candidates =
-            used.count < claims.objects.count ? Array(used.keys) : Array(claims.objects.keys)
-        let flags = Set(
-            candidates.filter { object in
-                guard used[object] != nil, let claim = claims.objects[object] else { return false }
-                return !claim.stated.isDisjoint(with: [.rules, .targets])
-                    || !claim.overrides.isEmpty
-            }
-        )
+        let flags = self.flags(among: used, changedBy: claims, of: owner)
         guard !flags.isEmpty else { return nil }
         let parts = Dictionary(
             grouping: stored.parts.filter { flags.contains($0.object) },
             by: \.object
         )
+        var indexes: [String: (before: SegmentIndex, after: SegmentIndex)] = [:]
         // The budget makes the order matter.
         for object in flags.sorted(by: {
             ($0.environment, $0.subject) < ($1.environment, $1.subject)
         }) {
             let place = EnvironmentID(organization: owner, environment: object.environment)
             guard let flag = self.store.flag(place, FlagKey(object.subject))?.flag else { continue }
+            let (before, after) = indexes[place.environment] ?? self.indexes(of: place, stored)
+            indexes[place.environment] = (before, after)
             for segment in used[object] ?? [] {
                 let changes = self.changes[segment] ?? []
                 let difference = merge.difference(by: changes, in: place)
-                guard !difference.isEmpty else { continue }
+                guard !difference.isEmpty, difference.root != nil else { continue }
+                let old = SegmentReach(of: flag, in: before)
+                // Other segments only get ahead of one that stops the flag.
+                guard parts[object] != nil || old.stopping.contains(segment.subject) else {
+                    continue
+                }
                 var conflict = changes.conflict
                 conflict.isBeyondMergeLimit = !merge.budget.spend(on: flag)
                 guard !conflict.isBeyondMergeLimit else { return conflict }
+                let read = before.readCount + after.readCount
                 let result = flag.stating(parts[object] ?? [], of: stored.set)
-                if self.passes(result, since: flag, difference, in: place) { return conflict }
+                for bypass in SegmentBypass.all(from: old, to: SegmentReach(of: result, in: after))
+                where bypass.key == segment.subject && difference.isPassed(by: bypass, in: after) {
+                    return conflict
+                }
+                conflict.isBeyondMergeLimit = !merge.budget.spend(
+                    searching: before.readCount + after.readCount - read
+                )
+                guard !conflict.isBeyondMergeLimit else { return conflict }
             }
         }
         return nil
@@ -66,26 +74,29 @@ struct ListGuard {
         return used
     }
 
-    /// Whether a new version of a flag would not heed the change of a segment.
-    private func passes(
-        _ result: Flag,
-        since flag: Flag,
-        _ difference: ListDifference,
-        in place: EnvironmentID
-    ) -> Bool {
-        guard let root = difference.root else { return false }
-        let segment = { self.store.segment(place, $0)?.definition }
-        let before = SegmentReach(of: [flag], segment: segment)
-        let after = SegmentReach(of: [result], segment: segment)
-        // A new segment in its place was written without the change.
-        if !after.givers(replacing: root.key, of: before).isSubset(of: before.giving) {
-            return true
+    /// The flags to which a set gives other lists or rules, or another version of one of their other segments.
+    private func flags(
+        among used: [ChangedObject: [ChangedObject]],
+        changedBy claims: Claims,
+        of owner: String
+    ) -> Set<ChangedObject> {
+        let others = claims.objects.keys.filter { $0.kind == .segment && self.changes[$0] == nil }
+        let edited = claims.objects.filter {
+            !$1.stated.isDisjoint(with: [.rules, .targets]) || !$1.overrides.isEmpty
         }
-        guard difference.addsMembers, before.stopping.contains(root.key) else { return false }
-        return !after.stops(replacing: root.key, of: before).contains(root.key)
-            || after.ids(passing: root.key, in: result).subtracting(
-                before.ids(passing: root.key, in: flag)
-            )
-            .contains(where: difference.hasJoined)
+        return Set(self.store.flags(dependingOn: others, in: owner) + edited.keys)
+            .filter { used[$0] != nil }
+    }
+
+    /// The segments of an environment before and after a set.
+    private func indexes(
+        of place: EnvironmentID,
+        _ stored: StoredChangeSet
+    ) -> (before: SegmentIndex, after: SegmentIndex) {
+        let lookup = { [store = self.store] in store.segment(place, $0) }
+        let stated = stored.parts.compactMap { part -> SegmentDefinition? in
+            if case .putSegment(place, let segment) = part.command { segment } else { nil }
+        }
+        return (SegmentIndex(lookup), SegmentIndex(lookup, with: stated))
     }
 }

@@ -29,7 +29,7 @@ struct WaitingMerge: Sendable {
     ///
     /// - Parameters:
     ///   - changes: those of the objects that the set claims; both have whole segments.
-    ///   - keepsPatch: whether they are no decision against a patch, because an earlier schedule or an undo has made them.
+    ///   - keepsPatch: whether they are no decision against a patch, because a schedule or an undo has made them.
     mutating func carry(
         _ changes: [Alteration],
         into stored: inout StoredChangeSet,

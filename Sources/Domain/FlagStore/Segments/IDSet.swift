@@ -1,8 +1,8 @@
-internal import Flags
+package import Flags
 
 /// IDs that are compared byte by byte, as in evaluations.
 package struct IDSet: Sendable {
-    private var values: Set<Value>
+    package private(set) var values: Set<Value>
 
     package init(_ ids: some Sequence<String>) { self.values = Set(ids.lazy.map(Value.string)) }
 

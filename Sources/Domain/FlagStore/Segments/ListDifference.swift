@@ -20,11 +20,13 @@ struct ListDifference: Sendable {
         self.excluded = new(now?.excluded, since: old?.excluded)
     }
 
-    var addsMembers: Bool { !self.joined.isEmpty }
     var isEmpty: Bool { self.joined.isEmpty && self.left.isEmpty && self.excluded.isEmpty }
 
-    func hasJoined(_ id: Value) -> Bool {
-        if case .string(let text) = id { self.joined.contains(text) } else { false }
+    /// Whether a flag would no longer heed one of its IDs.
+    func isPassed(by bypass: SegmentBypass, in segments: SegmentIndex) -> Bool {
+        zip([.added, .removed, .excluded], [self.joined, self.left, self.excluded]).contains {
+            !$1.isEmpty && !bypass.passed($0, among: $1.values, in: segments).isEmpty
+        }
     }
 
     /// The IDs for which a patch would take the change back, although its author has not expected that.

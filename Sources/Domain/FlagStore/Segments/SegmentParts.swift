@@ -224,19 +224,25 @@ extension ChangePart {
 }
 
 extension ChangeSet {
-    /// Adds to its `listCounts` the changes that go on storing the segment of the change before them.
-    mutating func countLists(in parts: some Sequence<ChangePart>, after earlier: ChangePart? = nil)
-    {
+    /// Adds its `segments`, and to its `listCounts` the changes that go on storing the segment of the change before them.
+    mutating func summarizeLists(
+        in parts: some Sequence<ChangePart>,
+        after earlier: ChangePart? = nil
+    ) {
         var last = earlier
         for part in parts {
             defer { last = part }
-            guard part.object.kind == .segment, let last, last.object.kind == .segment,
-                last.place == part.place,
+            guard part.object.kind == .segment else { continue }
+            let key = SegmentDefinition.shownKey(of: part.object.subject)
+            if self.segments.count < ChangeSetLimits.flagsNamedMax, !self.segments.contains(key) {
+                self.segments.append(key)
+            }
+            guard let last, last.object.kind == .segment, last.place == part.place,
+                SegmentDefinition.shownKey(of: last.object.subject) == key,
                 last.object != part.object || part.command.segmentPatch != nil
             else { continue }
-            let keys = [last, part].map { SegmentDefinition.shownKey(of: $0.object.subject) }
             let (action, kind, _) = part.command.summary
-            if keys[0] == keys[1] { self.listCounts.add(action, kind) }
+            self.listCounts.add(action, kind)
         }
     }
 }

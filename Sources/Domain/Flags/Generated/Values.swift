@@ -2071,6 +2071,11 @@ package struct ChangeSet: Hashable, Sendable {
     /// Those of the `counts` that only store more of a long list, after the first change of its
     /// segment.
     package var listCounts: [ChangeTally]
+    /// The keys of the first segments that it changes.
+    package var segments: [String]
+    /// With `first_created_at_ms`, the ID of that submission; 0 if a move has passed another
+    /// schedule of its objects.
+    package var firstID: Revision
 
     package init(
         id: Revision,
@@ -2099,7 +2104,9 @@ package struct ChangeSet: Hashable, Sendable {
         sourceName: String = "",
         firstCreatedAt: Timestamp? = nil,
         isMergeable: Bool = false,
-        listCounts: [ChangeTally] = []
+        listCounts: [ChangeTally] = [],
+        segments: [String] = [],
+        firstID: Revision = .zero
     ) {
         self.id = id
         self.organization = organization
@@ -2128,6 +2135,8 @@ package struct ChangeSet: Hashable, Sendable {
         self.firstCreatedAt = firstCreatedAt
         self.isMergeable = isMergeable
         self.listCounts = listCounts
+        self.segments = segments
+        self.firstID = firstID
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -2144,20 +2153,22 @@ package struct ChangeSet: Hashable, Sendable {
             && lhs.home.isSame(as: rhs.home) && lhs.isApproved == rhs.isApproved
             && lhs.approvals == rhs.approvals && lhs.sourceName.isSame(as: rhs.sourceName)
             && lhs.firstCreatedAt == rhs.firstCreatedAt && lhs.isMergeable == rhs.isMergeable
-            && lhs.listCounts == rhs.listCounts
+            && lhs.listCounts == rhs.listCounts && lhs.segments.isSame(as: rhs.segments)
+            && lhs.firstID == rhs.firstID
     }
 }
 
 extension ChangeSet: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 27 + self.organization.packedBytesMax + self.source.packedBytesMax
+        fieldBytesMax * 29 + self.organization.packedBytesMax + self.source.packedBytesMax
             + self.reason.packedBytesMax + self.author.packedBytesMax
             + self.authorToken.packedBytesMax + self.environments.packedBytesMax
             + self.flags.packedBytesMax + self.counts.packedBytesMax + self.conflict.packedBytesMax
             + self.problem.packedBytesMax + self.finishedBy.packedBytesMax
             + self.home.packedBytesMax + self.approvals.packedBytesMax
             + self.sourceName.packedBytesMax + self.listCounts.packedBytesMax
+            + self.segments.packedBytesMax
     }
 }
 
@@ -2166,14 +2177,14 @@ extension ChangeSet: Documented {
         "id", "organization", "state", "source", "reason", "author", "author_token", "created_at",
         "at", "environments", "flags", "counts", "bytes", "conflict", "problem", "first_revision",
         "finished_at", "finished_by", "revision", "undoes", "home", "approved", "approvals",
-        "source_name", "first_created_at", "mergeable", "list_counts",
+        "source_name", "first_created_at", "mergeable", "list_counts", "segments", "first_id",
     ]
 
     /// An object of `id`, `organization`, `state`, `source`, `reason`, `author`,
     /// `author_token`, `created_at`, `at`, `environments`, `flags`, `counts`, `bytes`,
     /// `conflict`, `problem`, `first_revision`, `finished_at`, `finished_by`, `revision`,
     /// `undoes`, `home`, `approved`, `approvals`, `source_name`, `first_created_at`,
-    /// `mergeable`, `list_counts`.
+    /// `mergeable`, `list_counts`, `segments`, `first_id`.
     package var document: Value {
         .document([
             "id": .whole(self.id.rawValue), "organization": .string(self.organization),
@@ -2190,6 +2201,7 @@ extension ChangeSet: Documented {
             "approvals": .documents(self.approvals), "source_name": .text(self.sourceName),
             "first_created_at": .moment(self.firstCreatedAt),
             "mergeable": .ifTrue(self.isMergeable), "list_counts": .documents(self.listCounts),
+            "segments": .texts(self.segments), "first_id": .revision(self.firstID),
         ])
     }
 
@@ -2227,7 +2239,9 @@ extension ChangeSet: Documented {
             sourceName: try reader.text("source_name", default: ""),
             firstCreatedAt: try reader.momentIfAny("first_created_at"),
             isMergeable: try reader.bool("mergeable", default: false),
-            listCounts: try reader.items("list_counts")
+            listCounts: try reader.items("list_counts"),
+            segments: try reader.texts("segments"),
+            firstID: try reader.revision("first_id")
         )
     }
 }

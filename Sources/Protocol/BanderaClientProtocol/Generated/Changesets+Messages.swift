@@ -49,6 +49,9 @@ extension ChangeSet: WireStruct {
         message.mergeable = self.isMergeable ? 1 : 0
         message.n_list_counts = self.listCounts.count
         message.list_counts = arena.messages(self.listCounts)
+        message.n_segments = self.segments.count
+        message.segments = arena.strings(self.segments)
+        message.first_id = self.firstID.rawValue
     }
 
     package init(_ message: UnsafePointer<Bandera__Flags__V1__ChangeSet>) throws(WireError) {
@@ -98,7 +101,9 @@ extension ChangeSet: WireStruct {
                 raw.list_counts,
                 max: ListMax.changeTally,
                 "list counts"
-            )
+            ),
+            segments: try readIdentifiers(raw.n_segments, raw.segments, max: 64, "segments"),
+            firstID: Revision(raw.first_id)
         )
     }
 }

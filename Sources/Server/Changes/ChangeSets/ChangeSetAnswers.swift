@@ -90,7 +90,7 @@ extension ChangeSet {
         guard self.environments != [own] else { return set }
         set.environments = [own]
         set.home = own
-        set.flags = []
+        (set.flags, set.segments) = ([], [])
         set.problem = ""
         return set
     }

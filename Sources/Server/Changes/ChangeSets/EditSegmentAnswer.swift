@@ -27,11 +27,14 @@ extension EditSegmentRequest: ChangeSetRequest {
         guard known != nil || !self.isRemoval else {
             throw Status(Refusal(code: .notFound, message: .noSegmentIn(self.key, place)))
         }
-        var list = try self.list(of: known?.attribute ?? self.attribute)
-        let isOfCompanies =
-            known == nil && self.attribute.isEmpty
-            && IDList.namesCompanies(list?.heading ?? self.column)
-        if isOfCompanies { list = try self.list(of: "company") }
+        if let whole = SegmentDefinition.wholeKey(ofPart: self.key), lookup(whole) != nil,
+            known?.wholeKey ?? whole == whole
+        {
+            throw .invalid(.keyOfPart(self.key, whole))
+        }
+        let companies = known == nil && self.attribute.isEmpty ? self.companies : nil
+        let isOfCompanies = companies != nil
+        let list = isOfCompanies ? companies : try self.list(of: known?.attribute ?? self.attribute)
         let segment =
             known
             ?? SegmentDefinition(
@@ -48,7 +51,7 @@ extension EditSegmentRequest: ChangeSetRequest {
             NameKind(attribute: attribute)
         )
         .filter { seen.insert($0) }
-        let made = self.patch(of: ids, in: place, for: [segment])
+        let made = self.patch(of: ids, in: place, for: segment)
         var draft = ChangeDraft([], source: ChangeSet.listSource)
         do throws(FlagsError) {
             draft.writes = try made.changes(lookup).map(WriteRequest.init)
@@ -80,30 +83,21 @@ extension EditSegmentRequest: ChangeSetRequest {
         return draft
     }
 
-    /// What it changes in any of some versions of the segment; its other IDs are left to later edits.
+    /// What it changes in a version of the segment; its other IDs are left to later edits.
     private func patch(
         of ids: [String],
         in place: EnvironmentID,
-        for versions: [SegmentDefinition]
+        for segment: SegmentDefinition
     ) -> SegmentPatch {
-        var patch = SegmentPatch(
-            environment: place,
-            key: self.key,
-            attribute: versions[0].attribute
-        )
-        let (named, members) = (IDSet(ids), versions.map { IDSet($0.included) })
+        var patch = SegmentPatch(environment: place, key: self.key, attribute: segment.attribute)
         if self.isRemoval || self.isExclusive {
-            var seen = IDSet([])
-            patch.removed = versions.flatMap(\.included).filter {
-                named.contains($0) == self.isRemoval && seen.insert($0)
-            }
+            let named = IDSet(ids)
+            patch.removed = segment.included.filter { named.contains($0) == self.isRemoval }
         }
         guard !self.isRemoval else { return patch }
-        let excluded = IDSet(versions.flatMap(\.excluded))
+        let (members, excluded) = (IDSet(segment.included), IDSet(segment.excluded))
         patch.readmitted = ids.filter(excluded.contains)
-        patch.added = ids.filter { id in
-            excluded.contains(id) || members.contains { !$0.contains(id) }
-        }
+        patch.added = ids.filter { excluded.contains($0) || !members.contains($0) }
         return patch
     }
 
@@ -117,12 +111,14 @@ extension EditSegmentRequest: ChangeSetRequest {
         let lookup = { present.store.segment(made.environment, $0) }
         var today = lookup(self.key)?.definition.joined(lookup) ?? SegmentDefinition(key: self.key)
         if today.field != segment.field { (today.included, today.excluded) = ([], []) }
-        var patch = self.patch(of: ids, in: made.environment, for: [segment, today])
+        var patch = made
         let members = IDSet(today.included)
+        if self.isExclusive {
+            let known = IDSet(ids + made.removed)
+            patch.removed += today.included.filter { !known.contains($0) }
+        }
         // The end of an access can be scheduled before its start, and so can its return before its end.
         if self.isRemoval { patch.removed = ids } else { patch.added = ids }
-        // Its answer names only the exclusions that are left by then.
-        patch.readmitted = made.readmitted
         patch.awaited =
             made.added.filter(members.contains) + patch.removed.filter { !members.contains($0) }
         return patch
@@ -140,19 +136,26 @@ extension EditSegmentRequest: ChangeSetRequest {
         for sets in context.waitingSets(of: self.organization, after: time) {
             for stored in sets {
                 let place = made.environment
-                let ids = self.reversedIDs(
+                var ids = self.reversedIDs(
                     among: named,
                     unless: changed,
                     changedBy: stored,
                     in: place,
                     context.store
                 )
+                let addsOthers = ids.isEmpty && self.isExclusive
+                if addsOthers, let patch = SegmentPatch(stored.parts), patch.environment == place,
+                    patch.key == self.key
+                {
+                    ids = patch.added.filter { !named.contains($0) && !changed.contains($0) }
+                }
                 guard !ids.isEmpty else { continue }
                 warnings[stored.set.id] = context.reminder(
                     of: stored,
-                    adding: self.isRemoval,
+                    adding: self.isRemoval || addsOthers,
                     ids,
-                    in: place
+                    in: place,
+                    isEdit: !self.isExclusive
                 )
                 break
             }
@@ -186,6 +189,14 @@ extension EditSegmentRequest: ChangeSetRequest {
         }
         let (with, without) = self.isRemoval ? (new, IDSet(old)) : (old, IDSet(new))
         return with.filter { ids.contains($0) && !without.contains($0) }
+    }
+
+    /// The IDs of its file, if their heading is that of companies and no other column is that of users.
+    private var companies: IDList? {
+        if let users = try? self.list(of: ""), !IDList.namesCompanies(users.heading) { return nil }
+        return (try? self.list(of: "company")).flatMap {
+            IDList.namesCompanies($0.heading) ? $0 : nil
+        }
     }
 
     /// The IDs of its file; `nil` if it has none.

@@ -15,21 +15,26 @@ extension PlanningContext {
     }
 
     /// Says that a set will add some IDs, or remove them.
+    ///
+    /// - Parameter isEdit: whether the request does the opposite for them, and could do so right after the set.
     func reminder(
         of stored: StoredChangeSet,
         adding: Bool,
         _ ids: [String],
-        in place: EnvironmentID
+        in place: EnvironmentID,
+        isEdit: Bool = false
     ) -> Phrase {
         let set = stored.set
         let time =
             set.at.map { Phrase.atTime(self.scheduledTime($0, of: set.organization)) }
             ?? .afterApproval
         let others = (SegmentPatch(stored.parts)?.count ?? 0) - ids.count
+        var detail = others > 0 ? Phrase.withOtherIDs(time, others) : time
+        if others > 0, isEdit, let at = set.at { detail = .repeatThen(detail, at.rfc3339) }
         return (adding ? Phrase.setAddsID : .setRemovesID)(
             set.id,
             ids.shortList { TextRules.abridged($0) },
-            others > 0 ? Phrase.withOtherIDs(time, others) : time,
+            detail,
             set.at == nil ? Phrase.rejectCommand(set.id, place) : .cancelCommand(set.id)
         )
     }

@@ -58,7 +58,7 @@ extension Undoing {
                 limit: ChangeLimits.objectHistoryRowsMax
             ) { row in
                 guard row.sourceName == sent.source else { return true }
-                let ids = [row.before, row.after].map { Set(SegmentStopSearch.list(name, of: $0)) }
+                let ids = [row.before, row.after].map { Set($0[name].arrayItems ?? []) }
                 search.take(from: ids[0], to: ids[1])
                 return !search.open.isEmpty
             }

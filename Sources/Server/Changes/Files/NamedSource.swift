@@ -159,9 +159,17 @@ struct NamedSource: Sendable {
         in context: ServiceContext
     ) async throws(Status) {
         var successors: [Revision: Revision] = [:]
+        // A replacement is the last set of its time, and must not be planned on one that is to follow it.
+        var cancelled: Set<Revision> = []
+        for (earlier, later) in zip(self.amendments, self.amendments.dropFirst())
+        where earlier.set.at == later.set.at {
+            guard try await later.cancel(reason: reason, in: context) else { continue }
+            cancelled.insert(later.set.id)
+        }
         for amendment in self.amendments {
             successors[amendment.set.id] = try await amendment.commit(
                 reason: reason,
+                isCancelled: cancelled.contains(amendment.set.id),
                 warnings: &answer.warnings,
                 in: context
             )

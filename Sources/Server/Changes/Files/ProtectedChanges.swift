@@ -16,8 +16,9 @@ struct ProtectedChanges: Sendable {
     private var searches: [ChangedObject: FieldSearch] = [:]
     /// By the segment that is stored.
     private var segments: [ChangedObject: SegmentStopSearch] = [:]
-    /// For the entries that stay in a segment, and that a changed flag would pass.
+    /// For the entries that stay in a segment or out of it, and that a flag would pass.
     private var passed: [ChangedObject: SegmentStopSearch] = [:]
+    private var lists = ScheduledLists()
 
     /// Compares differences with the schedules that run later than the request.
     ///
@@ -36,17 +37,16 @@ struct ProtectedChanges: Sendable {
         self.context = context
         let removed = Set(differences.filter { $0.after == .null }.map(\.object))
         var archives: [EnvironmentID: [FlagKey: Flag]] = [:]
-        let bypass = BypassedStops(by: differences, of: owner, in: context.store)
-        for change in differences {
+        // Every caller who can write can also read the history.
+        let readable = differences.filter {
+            context.caller.authority.permits(
+                .readHistory,
+                organization: owner,
+                environment: $0.object.environment
+            )
+        }
+        for change in readable {
             let object = change.object
-            // Every caller who can write can also read the history.
-            guard
-                context.caller.authority.permits(
-                    .readHistory,
-                    organization: owner,
-                    environment: object.environment
-                )
-            else { continue }
             let wanted = ObjectFields(change.after)
             let place = EnvironmentID(organization: owner, environment: object.environment)
             let mustStay = change.keepsStops(for: request, by: context.caller)
@@ -65,12 +65,6 @@ struct ProtectedChanges: Sendable {
                     mustStay: mustStay
                 )
                 search.begin(at: flag.flag)
-                for (segment, entries) in bypass.entries(passedBy: flag.flag, in: place.environment)
-                where !removed.contains(segment) {
-                    self.passed[segment]?.add(entries)
-                    guard self.passed[segment] == nil else { continue }
-                    self.passed[segment] = .init(for: entries, in: segment, mustStay: mustStay)
-                }
                 if ignoringRollout.contains(object),
                     let file = try? FlagDefinition(document: change.after),
                     !file.audience.clauses.implies(flag.flag.rolloutAudience.clauses)
@@ -94,6 +88,7 @@ struct ProtectedChanges: Sendable {
         }
         guard !self.searches.isEmpty else { return }
         let time = try ScheduledTime(request.terms.at, of: owner, in: context)?.time
+        self.searchPassages(of: readable, except: removed, for: request, at: time)
         var outlook = Outlook(context.shared)
         let lists = Set(self.searches.keys.map { SegmentDefinition.shownKey(of: $0.subject) })
         for stored in context.store.schedules(of: owner) {
@@ -113,6 +108,31 @@ struct ProtectedChanges: Sendable {
                         of: stored.set.id
                     )
                 }
+            }
+        }
+    }
+
+    /// Prepares the search for the edits of segments that flags would no longer heed.
+    ///
+    /// - Parameter removed: the objects whose entries `segments` has already.
+    private mutating func searchPassages(
+        of differences: [ObjectChange],
+        except removed: Set<ChangedObject>,
+        for request: ApplyRequest,
+        at time: Timestamp?
+    ) {
+        let store = self.context.store
+        let passages = BypassedStops(by: differences, of: self.owner, in: store).passages
+        self.lists = .init(Set(passages.map(\.segment)), of: self.owner, at: time, in: store)
+        for passage in passages {
+            let segment = passage.segment
+            let mustStay = passage.change.keepsStops(for: request, by: self.context.caller)
+            // Only a source keeps a removal.
+            for (edit, entries) in passage.entries
+            where edit == .removed ? !self.source.isEmpty : !removed.contains(segment) {
+                let decided = edit.list == .included ? self.lists.decided[segment] : nil
+                self.passed[segment, default: .init(in: segment, mustStay: mustStay)]
+                    .add(edit, of: entries.subtracting(decided ?? []))
             }
         }
     }
@@ -145,15 +165,14 @@ struct ProtectedChanges: Sendable {
             }
         }
         for object in searches.keys { searches[object]?.finish() }
-        let segments = try self.stops(self.segments, reading: ledger)
-        let stopped = searches.filter { $1.stops?.found.isEmpty == false }.keys
-        if !self.source.isEmpty, !stopped.isEmpty {
-            let records = SourceRecords(of: self.owner, in: self.context.store)
-            for object in stopped {
-                guard let sent = records.elements(of: object), sent.source == self.source
-                else { continue }
-                searches[object]?.stops?.leave(sent)
-            }
+        lazy var records = SourceRecords(of: self.owner, in: self.context.store)
+        func sent(_ object: ChangedObject) -> SentElements? {
+            let elements = self.source.isEmpty ? nil : records.elements(of: object)
+            return elements?.source == self.source ? elements : nil
+        }
+        let segments = try self.stops(self.segments, reading: ledger, leaving: sent)
+        for object in searches.filter({ $1.stops?.found.isEmpty == false }).keys {
+            if let elements = sent(object) { searches[object]?.stops?.leave(elements) }
         }
         var causes: DriftCauses = searches.compactMapValues { search in
             let whole = ObjectFields.existence
@@ -176,7 +195,8 @@ struct ProtectedChanges: Sendable {
             causes,
             stops: searches.compactMapValues(\.stops),
             segments: segments,
-            passed: Array(try self.stops(self.passed, reading: ledger).values),
+            passed: Array(try self.stops(self.passed, reading: ledger, leaving: sent).values),
+            lists: self.lists.edits,
             scheduled: searches.mapValues(\.scheduled)
         )
     }
@@ -200,9 +220,10 @@ struct ProtectedChanges: Sendable {
     /// Searches the history of whole segments, in which no ID is new because it has moved to or from a part.
     private func stops(
         _ segments: [ChangedObject: SegmentStopSearch],
-        reading ledger: Ledger?
+        reading ledger: Ledger?,
+        leaving sent: (ChangedObject) -> SentElements?
     ) throws(Status) -> [ChangedObject: SegmentStopSearch] {
-        var searches = segments
+        var searches = segments.filter { $1.isOpen }
         let wholes = Dictionary(grouping: searches, by: \.value.whole).mapValues { $0.map(\.key) }
         try Status.reading { () throws(LedgerError) in
             for (whole, objects) in wholes {
@@ -217,15 +238,10 @@ struct ProtectedChanges: Sendable {
                 }
             }
         }
-        guard !self.source.isEmpty, searches.values.contains(where: { !$0.found.isEmpty }) else {
-            return searches
-        }
-        let records = SourceRecords(of: self.owner, in: self.context.store)
-        for (whole, objects) in wholes {
-            guard let sent = records.elements(of: whole), sent.source == self.source else {
-                continue
-            }
-            for object in objects { searches[object]?.leave(sent) }
+        for (whole, objects) in wholes
+        where objects.contains(where: { searches[$0]?.found.isEmpty == false }) {
+            let elements = sent(whole)
+            for object in objects { searches[object]?.leave(elements) }
         }
         return searches
     }

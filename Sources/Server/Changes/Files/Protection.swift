@@ -13,6 +13,8 @@ struct Protection: Sendable {
     private var segments: [ChangedObject: SegmentStopSearch]
     /// Those for the entries that stay in their segments.
     private let passed: [SegmentStopSearch]
+    /// The scheduled edits of the segments that a flag can pass.
+    private let lists: [ChangedObject: [ScheduledIDs]]
     /// The schedules of a flag's lists, by the name and the JSON of each.
     private var scheduled: [ChangedObject: [[String]: Revision]]
 
@@ -21,9 +23,10 @@ struct Protection: Sendable {
         stops: [ChangedObject: StopSearch] = [:],
         segments: [ChangedObject: SegmentStopSearch] = [:],
         passed: [SegmentStopSearch] = [],
+        lists: [ChangedObject: [ScheduledIDs]] = [:],
         scheduled: [ChangedObject: [[String]: Revision]] = [:]
     ) {
-        self.passed = passed.filter { !$0.found.isEmpty }
+        (self.passed, self.lists) = (passed.filter { !$0.found.isEmpty }, lists)
         (self.causes, self.scheduled) = (causes, scheduled)
         // An object that is left out has no other drift.
         self.stops = stops.filter {
@@ -37,8 +40,12 @@ struct Protection: Sendable {
 
     /// The causes for a caller who can only leave whole lists.
     var wholeCauses: DriftCauses {
-        let lists = self.segments.mapValues {
-            $0.found.mapValues { DriftCause.turnedOff($0.revision) }
+        let lists = self.segments.mapValues { search in
+            Dictionary(
+                uniqueKeysWithValues: search.found.map {
+                    ($0.list.rawValue, DriftCause.turnedOff($1.revision))
+                }
+            )
         }
         return self.adding(\.isInList).merging(lists) { $0.merging($1) { first, _ in first } }
     }
@@ -60,8 +67,9 @@ struct Protection: Sendable {
         in store: FlagStore
     ) -> FileFailure? {
         let searches = self.segments.values + self.passed
-        guard !searches.isEmpty else { return nil }
-        return BypassedStops(by: changes(), of: organization, in: store).failure(for: searches)
+        guard !searches.isEmpty || !self.lists.isEmpty else { return nil }
+        return BypassedStops(by: changes(), of: organization, in: store)
+            .failure(for: searches, scheduled: self.lists)
     }
 
     /// Gives a segment the IDs and rules that keep a flag from somebody, and returns the causes of those that it lacked.

@@ -8,9 +8,11 @@ internal import Service
 extension ScheduleAmendment {
     /// Replaces the schedule by its remaining changes, or cancels it if none remains or the cluster refuses them.
     ///
+    /// - Parameter isCancelled: whether the caller has cancelled the schedule already.
     /// - Returns: the ID of the replacement, if there is one.
     func commit(
         reason: String,
+        isCancelled: Bool,
         warnings: inout [String],
         in context: ServiceContext
     ) async throws(Status) -> Revision? {
@@ -27,7 +29,9 @@ extension ScheduleAmendment {
             let planned = try await context.records(of: owner) { ledger in
                 var planning = planning
                 planning.ledger = ledger
-                return Result { () throws(Status) in try self.replacement(reason, in: planning) }
+                return Result { () throws(Status) in
+                    try self.replacement(reason, isCancelled: isCancelled, in: planning)
+                }
             }
             switch planned {
             case .success(var set):
@@ -48,13 +52,23 @@ extension ScheduleAmendment {
                 warnings.append(self.warning(ofRefusal: refusal.phrase).english)
             }
         }
+        if !isCancelled { _ = try await self.cancel(reason: reason, in: context) }
+        return nil
+    }
+
+    /// Cancels the schedule, and returns whether it has waited until then.
+    func cancel(reason: String, in context: ServiceContext) async throws(Status) -> Bool {
+        let waits = { (store: FlagStore) in
+            store.changeSet(self.set.id, of: self.set.organization)?.set.isWaiting == true
+        }
+        // The change set of the files can have ended it.
+        guard waits(try await context.host.state()) else { return false }
         let write = WriteRequest(command: self.cancellation, reason: reason)
         do throws(Status) { _ = try await context.commit(write, answer: nil) } catch {
-            // The change set of the files can have ended it.
-            let state = try await context.host.state()
-            if state.changeSet(self.set.id, of: owner)?.set.isWaiting == true { throw error }
+            guard waits(try await context.host.state()) else { return false }
+            throw error
         }
-        return nil
+        return true
     }
 
     /// The command that cancels the schedule.
@@ -64,6 +78,7 @@ extension ScheduleAmendment {
 
     private func replacement(
         _ reason: String,
+        isCancelled: Bool,
         in context: PlanningContext
     ) throws(Status) -> PreparedChangeSet {
         var draft = ChangeDraft(
@@ -71,10 +86,11 @@ extension ScheduleAmendment {
             source: self.set.source
         )
         draft.sourceName = self.set.sourceName
-        draft.replaces = self.set.id
+        draft.replaces = isCancelled ? .zero : self.set.id
         let owner = self.set.organization
         var terms = ResubmitRequest(organization: owner, id: self.set.id, terms: ChangeTerms())
             .terms(in: context.store)
+        terms.isProposal = terms.isProposal || self.set.isReviewed
         if terms.reason.isEmpty { terms.reason = reason }
         return try PreparedChangeSet(ChangePlan(draft, of: owner, terms, in: context), terms)
     }

@@ -24,9 +24,16 @@ extension ChangePlan {
             isProposal: terms.isProposal
         ).stamp(after: context.store, by: author, at: context.now)
         let schedule = try ScheduledTime(terms.at, of: organization, in: context)
-        let (context, stopped) = try context.replacing(
-            with: draft,
+        let succession = context.store.succession(
+            of: draft.replaces,
+            in: organization,
+            by: draft.patch + draft.writes.map(\.part),
             at: schedule?.time,
+            isProposal: terms.isProposal
+        )
+        let (context, stopped) = try context.replacing(
+            draft.replaces,
+            keepsDependents: succession != nil,
             of: organization,
             asking
         )
@@ -57,7 +64,7 @@ extension ChangePlan {
         self.undoes = draft.undoes
         self.sourceName = draft.sourceName
         self.isMergeable = draft.isMergeable
-        self.replaces = draft.replaces
+        (self.replaces, self.succession) = (draft.replaces, succession)
         self.summary = draft.summary
         self.turnsOff = draft.turnsOff
         self.conflicts = stopped
@@ -140,6 +147,9 @@ extension ChangePlan {
 
     mutating func warnOfEarlierSets(in context: PlanningContext) {
         self.warn(self.outlook.warnings)
+        guard self.outlook.sets.count <= ChangeLimits.earlierSetsNamedMax else {
+            return self.warn([.runEarlier(self.outlook.sets.shortList(\.set.id.description))])
+        }
         for (set, object) in self.outlook.sets {
             guard let at = set.at else { continue }
             self.warn([
@@ -192,21 +202,14 @@ extension ChangeTerms {
 extension PlanningContext {
     /// The context after a proposal or a schedule was withdrawn, and warnings about those that were planned on it.
     fileprivate func replacing(
-        with draft: ChangeDraft,
-        at time: Timestamp?,
+        _ id: Revision,
+        keepsDependents keeps: Bool,
         of organization: String,
         _ stamp: CommandStamp
     ) throws(Status) -> (PlanningContext, [Phrase]) {
-        let id = draft.replaces
         guard id != .zero else { return (self, []) }
         guard self.store.cluster.format >= FormatLevel.fourth else { throw .formatTooLow }
         var store = self.store
-        let keeps = store.keepsDependents(
-            of: id,
-            in: organization,
-            with: draft.patch + draft.writes.map(\.part),
-            at: time
-        )
         _ = try self.advising { () throws(Refusal) in
             try store.withdraw(
                 id,

@@ -28,7 +28,8 @@ extension ChangePlan {
         let context = reader.with(store)
         self.init(of: set.organization, from: store.outlook(for: parts, of: set))
         self.isAtomic = true
-        self.source = set.source
+        (self.source, self.succession) = (set.source, set.succession)
+        self.isReviewed = set.isReviewed
         self.at = set.at.map { max($0, context.now) }
         self.warnOfEarlierSets(in: context)
         var due = self.outlook.rebased(parts, of: set)
@@ -87,6 +88,7 @@ extension ChangePlan {
         }
         self.init(of: proposal.environment.organization, from: Outlook(store))
         guard isOpen else { return }
+        self.isReviewed = true
         self.problem = store.obstacles(
             in: self.organization,
             at: context.now,

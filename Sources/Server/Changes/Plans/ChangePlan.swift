@@ -19,6 +19,9 @@ package struct ChangePlan: Sendable {
     var isMergeable = false
     /// As in `ChangeDraft`.
     var replaces = Revision.zero
+    var succession: Succession?
+    /// Whether it is that of a proposal, or of a schedule that was approved.
+    var isReviewed = false
     package internal(set) var summary: Phrase?
     /// Whether the changes are one change set.
     package internal(set) var isAtomic = false
@@ -244,8 +247,14 @@ extension ChangePlan {
             ?? context.store
         guard others.hasWaitingChanges(in: organization) else { return }
         var next = self.after
+        let origin = ChangeOrigin(
+            source: self.source,
+            isApproved: proposer != nil || self.isReviewed || self.environmentToAsk != nil,
+            isScheduled: self.at != nil,
+            succession: self.succession
+        )
         // The dry run of a single write has done this.
-        if self.isAtomic { next.follow(self.effects, of: organization, source: self.source) }
+        if self.isAtomic { next.follow(self.effects, of: organization, from: origin) }
         var intended = IntendedChange(asked, effects: self.effects)
         let dueSteps = next.takeDueSteps(after: self.effects, since: self.before)
         // A set is merged with each step in turn, which can fail where one merge with all would not.
@@ -258,7 +267,7 @@ extension ChangePlan {
         let effects = self.effects + dueSteps
         intended.at = self.at
         if !self.outlook.sets.isEmpty { intended.outlook = self.outlook }
-        intended.source = self.source
+        intended.origin = origin
         (intended.proposer, intended.reminders) = (proposer, reminders)
         if let at = self.at {
             let stamp = WriteRequest(command: .openSession, isProposal: proposer != nil).stamp(
@@ -266,7 +275,7 @@ extension ChangePlan {
                 by: context.caller,
                 at: context.now
             )
-            next = others.scheduling(self.parts, at: at, source: self.source, stamp)
+            next = others.scheduling(self.parts, at: at, from: origin, stamp)
         }
         // A proposal without a time stops nothing until it is approved.
         if self.at != nil || proposer == nil {
@@ -298,9 +307,10 @@ extension ChangePlan {
             self.conflicts += others.plannedOnWarnings(about: stopped, to: reader, show: show)
             return
         }
-        let ended = (asked.compactMap { others.changeSet(endedBy: $0.command) } + stopped).flatMap {
-            $0.parts.prefix(ChangeImpact.flagsMax)
-        }
+        let blocked = (Array(intended.obstacles.keys) + intended.endedObstacles.keys).sorted()
+            .compactMap { others.changeSet($0, of: organization) }
+        let ended = (asked.compactMap { others.changeSet(endedBy: $0.command) } + stopped + blocked)
+            .flatMap { $0.parts.prefix(ChangeImpact.flagsMax) }
         let objects =
             effects.changedObjects + ended.map(\.object)
             + (self.at == nil ? [] : asked.flatMap(\.objectsRead))

@@ -5,18 +5,17 @@ internal import Ledger
 
 /// Finds who added the IDs and rules of a stored segment that keep a flag from somebody, and that another version lacks.
 struct SegmentStopSearch: Sendable {
-    /// The names of the lists with such entries.
-    static let lists = [ObjectFields.excluded, ObjectFields.included, "rules"]
+    typealias Edit = SegmentBypass.Edit
 
     /// The segment, of which the stored one can be a part.
     let whole: ChangedObject
     /// Whether only flags in the archive use it afterwards.
     let isIdle: Bool
-    /// By the name of their list: the entries that must stay, and the last revision that added one.
-    private(set) var found: [String: (entries: [Value], revision: Revision)] = [:]
+    /// The entries whose edit must stay, and the last revision that edited one.
+    private(set) var found: [Edit: (entries: [Value], revision: Revision)] = [:]
     private let mustStay: @Sendable (ObjectRow) -> Bool
     /// The entries whose origin is not known yet.
-    private var open: [String: Set<Value>] = [:]
+    private var open: [Edit: Set<Value>] = [:]
 
     /// `nil` if the other version has all exclusions, and all members of a segment for which a flag is off.
     ///
@@ -35,72 +34,68 @@ struct SegmentStopSearch: Sendable {
     ) {
         guard let present = store.segment(place, key)?.definition else { return nil }
         let document = present.joined(with: []).document
-        for name in Self.lists {
-            let lacking = Set(Self.list(name, of: document)).intersection(
-                Self.list(name, of: start)
-            ).subtracting(
-                Self.list(name, of: version)
-            )
-            self.open[name] = lacking.isEmpty ? nil : lacking
+        for edit in [Edit.excluded, .added, .addedRule] {
+            let lacking = Set(edit.entries(of: document)).intersection(edit.entries(of: start))
+                .subtracting(edit.entries(of: version))
+            self.open[edit] = lacking.isEmpty ? nil : lacking
         }
         guard !self.open.isEmpty else { return nil }
         let whole = present.wholeKey
         let live = store.flags(reachedFrom: [.segment(whole)], in: place)
             .filter { archived[$0] == nil }.compactMap { store.flag(place, $0)?.flag }
-        let reach = SegmentReach(of: live + archived.values) {
-            store.segment(place, $0)?.definition
-        }
-        if !reach.stopping.contains(whole) {
-            self.open = self.open.filter { $0.key == ObjectFields.excluded }
-        }
+        let index = SegmentIndex { store.segment(place, $0) }
+        let reaches = (live + archived.values).lazy.map { SegmentReach(of: $0, in: index) }
+        let isStop = reaches.contains { $0.stopping.contains(whole) }
+        if !isStop { self.open = self.open.filter { $0.key == .excluded } }
         guard !self.open.isEmpty else { return nil }
         self.whole = ChangedObject(.segment, whole, in: place.environment)
-        self.isIdle =
-            live.isEmpty && (reach.stopping.contains(whole) || reach.giving.contains(whole))
+        self.isIdle = live.isEmpty && (isStop || reaches.contains { $0.giving.contains(whole) })
         self.mustStay = mustStay
     }
 
-    /// The search for some entries that stay in a segment, by the name of their list.
-    init(
-        for entries: [String: [Value]],
-        in whole: ChangedObject,
-        mustStay: @escaping @Sendable (ObjectRow) -> Bool
-    ) {
+    /// A search in a segment that stays as it is, without entries yet.
+    init(in whole: ChangedObject, mustStay: @escaping @Sendable (ObjectRow) -> Bool) {
         (self.whole, self.isIdle, self.mustStay) = (whole, false, mustStay)
-        self.open = entries.mapValues(Set.init)
     }
 
-    /// Adds such entries.
-    mutating func add(_ entries: [String: [Value]]) {
-        for (name, list) in entries { self.open[name, default: []].formUnion(list) }
+    /// Also searches for an edit of some entries.
+    mutating func add(_ edit: Edit, of entries: Set<Value>) {
+        if !entries.isEmpty { self.open[edit, default: []].formUnion(entries) }
     }
 
     var isOpen: Bool { !self.open.isEmpty }
 
     /// Takes the next older change of the whole segment.
     mutating func take(_ row: ObjectRow) {
-        for (name, entries) in self.open {
-            let added = entries.intersection(Self.list(name, of: row.after))
-                .subtracting(Self.list(name, of: row.before))
-            guard !added.isEmpty else { continue }
-            self.open[name] = added.count < entries.count ? entries.subtracting(added) : nil
+        for (edit, entries) in self.open {
+            let (with, without) =
+                edit == .removed ? (row.before, row.after) : (row.after, row.before)
+            let edited = entries.intersection(edit.entries(of: with))
+                .subtracting(edit.entries(of: without))
+            guard !edited.isEmpty else { continue }
+            self.open[edit] = edited.count < entries.count ? entries.subtracting(edited) : nil
             // The first entries of a segment are its definition.
-            guard row.before != .null, self.mustStay(row) else { continue }
-            self.found[name, default: ([], row.revision)].entries += Self.list(name, of: row.after)
-                .filter(added.contains)
+            guard without != .null, self.mustStay(row) else { continue }
+            self.found[edit, default: ([], row.revision)].entries += edit.entries(of: with)
+                .filter(edited.contains)
         }
     }
 
-    /// Leaves the entries that a source has sent to its files.
-    mutating func leave(_ sent: SentElements) {
-        for (name, found) in self.found {
-            let entries = found.entries.filter { !sent.contains($0, in: name) }
-            self.found[name] = entries.isEmpty ? nil : (entries, found.revision)
+    /// Leaves the entries to the files of a source that has sent them, or has ceased to send a removed one.
+    mutating func leave(_ sent: SentElements?) {
+        for (edit, found) in self.found {
+            let entries = found.entries.filter {
+                (sent?.contains($0, in: edit.list.rawValue) == true) == (edit == .removed)
+            }
+            self.found[edit] = entries.isEmpty ? nil : (entries, found.revision)
         }
     }
+}
 
-    static func list(_ name: String, of document: Value) -> [Value] {
-        document[name].arrayItems ?? []
+extension SegmentBypass.Edit {
+    /// Its list in the document of a segment.
+    fileprivate func entries(of document: Value) -> [Value] {
+        document[self.list.rawValue].arrayItems ?? []
     }
 }
 
@@ -111,8 +106,9 @@ extension SegmentDefinition {
         var revisions: [String: Revision] = [:]
         let document = self.document
         var fields = document.fields
-        for (name, all) in Dictionary(grouping: searches.flatMap(\.found), by: \.key) {
-            var list = SegmentStopSearch.list(name, of: document)
+        for (edit, all) in Dictionary(grouping: searches.flatMap(\.found), by: \.key) {
+            let name = edit.list.rawValue
+            var list = edit.entries(of: document)
             var known = Set(list)
             for (_, found) in all {
                 let lacking = found.entries.filter { known.insert($0).inserted }

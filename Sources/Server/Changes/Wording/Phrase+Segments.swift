@@ -20,6 +20,10 @@ extension Phrase {
         en: "there is no segment {0} in {1}",
         es: "no existe el segmento {0} en {1}"
     )
+    static let keyOfPart = Phrase(
+        en: "the key {0} is reserved for storing segment {1}: edit that segment",
+        es: "la clave {0} está reservada para guardar el segmento {1}: edita ese segmento"
+    )
     static let nameSomeIDs = Phrase(
         en: "no IDs were given: name some, or a file",
         es: "no se indicó ningún ID: escribe algunos o elige un archivo"
@@ -57,6 +61,10 @@ extension Phrase {
     static let withOtherIDs = Phrase(
         en: "{0}, and has other IDs too ({1})",
         es: "{0}, y también tiene otros ID ({1})"
+    )
+    static let repeatThen = Phrase(
+        en: "{0}; to keep your edit, schedule it for the same time too (--at {1})",
+        es: "{0}; para conservar tu cambio, prográmalo también para la misma hora (--at {1})"
     )
     static let nowRunsAfter = Phrase(
         en: "this now runs after change set {0}, which does the opposite for {1}: move that too",

@@ -24,6 +24,11 @@ extension Phrase {
         es:
             "el conjunto de cambios {0} cambia {1} antes, el {2}: las diferencias y los efectos mostrados suponen que se ejecuta"
     )
+    static let runEarlier = Phrase(
+        en: "change sets {0} run first: the differences and effects shown here assume that they do",
+        es:
+            "los conjuntos de cambios {0} se ejecutan antes: las diferencias y los efectos mostrados lo suponen"
+    )
     static let approvalEnds = Phrase(
         en:
             "this cancels the approved change set {0}: its replacement runs only after new approvals",

@@ -36,12 +36,14 @@ struct ScheduleRendering {
             lines += self.lines(of: response) + [self.sentence(response)]
         } else {
             let own = Set(response.changes.map(\.subject))
+            let isNew = response.changes.contains { $0.action == "create" }
             lines += response.effects.filter {
-                !own.isEmpty && !own.contains($0.flag) && !$0.flag.isEmpty
+                !own.isEmpty
+                    && ($0.flag.isEmpty ? $0.kind == "pending" && !isNew : !own.contains($0.flag))
             }.map(\.line)
             lines.append(
                 isApplied
-                    ? "applied\(self.place(of: response)); take it back: \(self.suggesting("undo", response))"
+                    ? "applied\(self.place(of: response)); take it back: \(self.undo(of: response))"
                     : self.sentence(response)
             )
         }
@@ -91,9 +93,9 @@ struct ScheduleRendering {
 
     /// Such as `update 2 flags: new_search, new_checkout`.
     static func summary(_ set: ChangeSet) -> String {
-        let flags = set.flags.prefix(3).joined(separator: ", ")
-        let more = set.flags.count > 3 ? ", …" : ""
-        return self.text(set.objectCounts) + (flags.isEmpty ? "" : ": \(flags)\(more)")
+        let keys = set.flags + set.segments
+        let shown = keys.prefix(3).joined(separator: ", ") + (keys.count > 3 ? ", …" : "")
+        return self.text(set.objectCounts) + (keys.isEmpty ? "" : ": \(shown)")
     }
 
     /// One change set and its plan.
@@ -157,7 +159,7 @@ struct ScheduleRendering {
                     "applied change set \(id)\(place), revision \(response.revision): stop it with '\(command)'"
             }
             return "applied change set \(id)\(place), revision \(response.revision): undo it with "
-                + "'\(self.suggesting("undo", response))'"
+                + "'\(self.undo(of: response))'"
         case .some(let state): return "change set \(id)\(place) is \(state.rawValue)"
         case nil:
             guard response.state == ChangeResponse.planned else {
@@ -174,6 +176,11 @@ struct ScheduleRendering {
 
     private func place(of response: ChangeResponse) -> String {
         WriteRendering.place(response.changes.isEmpty ? self.requested : response.environments)
+    }
+
+    private func undo(of response: ChangeResponse) -> String {
+        let command = "undo \(response.id)" + (response.approvals > 0 ? " --propose" : "")
+        return Invocation.current.suggesting(command, in: response.environments)
     }
 
     /// A command that takes the ID of the change set.

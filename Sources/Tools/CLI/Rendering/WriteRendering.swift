@@ -16,8 +16,15 @@ enum WriteRendering {
             place: self.place(of: answer),
             approvals: answer.approvals
         )
-        let text = DifferenceRendering.text(differences) + answer.effects.lines
-        return Document(text: "\(text)\n\(note)", json: answer)
+        var text = DifferenceRendering.text(differences)
+        if answer.kind == "proposal", answer.action == "approve" {
+            let made = differences.filter { ![answer.kind, ChangeSet.kind].contains($0.kind) }
+            text =
+                made.isEmpty
+                ? "proposal \(answer.name) would still wait, for its time or for more approvals"
+                : DifferenceRendering.text(made)
+        }
+        return Document(text: "\(text)\(answer.effects.lines)\n\(note)", json: answer)
     }
 
     /// The same with the differences that it has `made`, in one line unless the output is wide, and the next step.

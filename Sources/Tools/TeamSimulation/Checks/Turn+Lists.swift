@@ -7,10 +7,9 @@ extension Turn {
         self.checkReversedIDs()
         let calls = self.ran.isEmpty ? [self.done].compactMap(\.self) : self.ran.map(\.request.call)
         guard calls.count == 1, let call = calls.first,
-            [.addToSegment, .removeFromSegment].contains(call.operation),
-            let name = FlagID.environments.first(where: { call.path.contains("/\($0)/") })
+            [.addToSegment, .removeFromSegment].contains(call.operation)
         else { return }
-        let (before, after) = (self.before.list(in: name), self.after.list(in: name))
+        let (before, after) = (self.before.list(editedBy: call), self.after.list(editedBy: call))
         let named = call.body["ids"].items.map(\.text)
         let strays = before.symmetricDifference(after).subtracting(named)
         self.expect(strays.isEmpty, .list, "\(call.name) also changed \(strays.sorted().prefix(5))")
@@ -23,12 +22,18 @@ extension Turn {
 
     /// The IDs for which the turn has done the opposite of an edit of a list.
     func ids(reversing call: Call) -> Set<String> {
-        guard let name = FlagID.environments.first(where: { call.path.contains("/\($0)/") }) else {
-            return []
+        let (before, after) = (self.before.list(editedBy: call), self.after.list(editedBy: call))
+        guard call.operation == .addToSegment else { return after.subtracting(before) }
+        let excluded = [self.before, self.after].map { $0.segment(editedBy: call)?.excluded ?? [] }
+        return before.subtracting(after).union(Set(excluded[1]).subtracting(excluded[0]))
+    }
+
+    /// Whether it has applied an undo.
+    var hasUndone: Bool {
+        self.after.store.changeSets(of: FlagID.organization).contains {
+            $0.source == ChangeSet.undoSource && $0.state == .applied
+                && $0.revision > self.before.store.applied
         }
-        let (before, after) = (self.before.list(in: name), self.after.list(in: name))
-        return call.operation == .addToSegment
-            ? before.subtracting(after) : after.subtracting(before)
     }
 
     /// Promise 5: a call that takes IDs out of a waiting edit names it.
@@ -45,10 +50,17 @@ extension Turn {
 }
 
 extension Observation {
-    /// The included IDs of the segment in an environment.
-    func list(in name: String) -> Set<String> {
+    /// The included IDs of the segment in the environment of a call.
+    func list(editedBy call: Call) -> Set<String> {
+        Set(self.segment(editedBy: call)?.included ?? [])
+    }
+
+    fileprivate func segment(editedBy call: Call) -> SegmentDefinition? {
+        guard let name = FlagID.environments.first(where: { call.path.contains("/\($0)/") }) else {
+            return nil
+        }
         let place = EnvironmentID(organization: FlagID.organization, environment: name)
         let lookup = { self.store.segment(place, $0) }
-        return Set(lookup("beta")?.definition.joined(lookup).included ?? [])
+        return lookup("beta")?.definition.joined(lookup)
     }
 }

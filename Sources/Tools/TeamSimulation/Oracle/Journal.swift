@@ -12,6 +12,8 @@ struct Journal {
         var approvers: [String] = []
         /// The IDs that it adds to a list or removes, as its plan has shown them.
         var listed: [String] = []
+        /// Those for which only an earlier schedule makes it a change.
+        var awaited: Set<String> = []
     }
 
     /// The answers, by the number of their step.
@@ -78,15 +80,20 @@ struct Journal {
         }
     }
 
+    /// The latest decision about an ID holds; a schedule and an undo are none.
+    private mutating func noteReversedIDs(_ turn: Turn) {
+        guard turn.call != nil else { return }
+        for (id, request) in self.waiting where !request.listed.isEmpty {
+            let reversed = turn.ids(reversing: request.call).subtracting(request.awaited)
+            guard !reversed.isEmpty, !turn.hasUndone else { continue }
+            self.waiting[id]?.listed.removeAll(where: reversed.contains)
+        }
+    }
+
     mutating func note(_ turn: Turn) {
         self.noteReleases(turn)
         self.files.note(turn)
-        // The latest decision about an ID holds, unless an earlier schedule has made it.
-        for (id, request) in self.waiting where !request.listed.isEmpty {
-            guard turn.call != nil || turn.before.changeSet(id)?.at == nil else { continue }
-            let reversed = turn.ids(reversing: request.call)
-            self.waiting[id]?.listed.removeAll(where: reversed.contains)
-        }
+        self.noteReversedIDs(turn)
         self.lastAdvice = turn.answer?.suggestions ?? []
         for id in turn.edited {
             if let flag = turn.after.flag(id) { self.versions[flag.revision] = flag }
@@ -126,7 +133,16 @@ struct Journal {
             let listed = call.body["ids"].items.map(\.text).filter(
                 lists[0].symmetricDifference(lists[1]).contains
             )
-            self.waiting[id] = Request(step: turn.step, call: call, listed: listed)
+            let present = listed.isEmpty ? [] : turn.before.list(editedBy: call)
+            let awaited = listed.filter {
+                present.contains($0) == (call.operation == .addToSegment)
+            }
+            self.waiting[id] = Request(
+                step: turn.step,
+                call: call,
+                listed: listed,
+                awaited: Set(awaited)
+            )
         }
         // Files schedule the rest of each schedule that they overrule, in the name of their sender.
         for set in turn.after.store.changeSets(of: "acme")

@@ -187,7 +187,7 @@ void   bandera__flags__v1__change_conflict__free_unpacked
   assert(message->base.descriptor == &bandera__flags__v1__change_conflict__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
-static const ProtobufCFieldDescriptor bandera__flags__v1__change_set__field_descriptors[27] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__change_set__field_descriptors[29] =
 {
   {
     "id",
@@ -513,6 +513,30 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__change_set__field_desc
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "segments",
+    28,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__Flags__V1__ChangeSet, n_segments),
+    offsetof(Bandera__Flags__V1__ChangeSet, segments),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "first_id",
+    29,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ChangeSet, first_id),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__change_set__field_indices_by_name[] = {
   22,   /* field[22] = approvals */
@@ -528,6 +552,7 @@ static const unsigned bandera__flags__v1__change_set__field_indices_by_name[] = 
   16,   /* field[16] = finished_at_ms */
   17,   /* field[17] = finished_by */
   24,   /* field[24] = first_created_at_ms */
+  28,   /* field[28] = first_id */
   15,   /* field[15] = first_revision */
   10,   /* field[10] = flags */
   20,   /* field[20] = home */
@@ -538,6 +563,7 @@ static const unsigned bandera__flags__v1__change_set__field_indices_by_name[] = 
   14,   /* field[14] = problem */
   4,   /* field[4] = reason */
   18,   /* field[18] = revision */
+  27,   /* field[27] = segments */
   3,   /* field[3] = source */
   23,   /* field[23] = source_name */
   2,   /* field[2] = state */
@@ -546,7 +572,7 @@ static const unsigned bandera__flags__v1__change_set__field_indices_by_name[] = 
 static const ProtobufCIntRange bandera__flags__v1__change_set__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 27 }
+  { 0, 29 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__change_set__descriptor =
 {
@@ -556,7 +582,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__change_set__descriptor =
   "Bandera__Flags__V1__ChangeSet",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__ChangeSet),
-  27,
+  29,
   bandera__flags__v1__change_set__field_descriptors,
   bandera__flags__v1__change_set__field_indices_by_name,
   1,  bandera__flags__v1__change_set__number_ranges,

@@ -179,6 +179,15 @@ struct  Bandera__Flags__V1__ChangeSet
    */
   size_t n_list_counts;
   Bandera__Flags__V1__ChangeTally **list_counts;
+  /*
+   * The keys of the first segments that it changes.
+   */
+  size_t n_segments;
+  ProtobufCBinaryData *segments;
+  /*
+   * With `first_created_at_ms`, the ID of that submission; 0 if a move has passed another schedule of its objects.
+   */
+  uint64_t first_id;
   Bandera__Flags__V1__ChangeSet__ScheduledCase scheduled_case;
   union {
     /*
@@ -198,7 +207,7 @@ struct  Bandera__Flags__V1__ChangeSet
 };
 #define BANDERA__FLAGS__V1__CHANGE_SET__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__change_set__descriptor) \
-    , 0, {0,NULL}, BANDERA__FLAGS__V1__CHANGE_SET_STATE__CHANGE_SET_STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0,NULL, 0,NULL, 0,NULL, 0, NULL, {0,NULL}, 0, {0,NULL}, 0, 0, {0,NULL}, 0, 0,NULL, {0,NULL}, 0, 0, 0,NULL, BANDERA__FLAGS__V1__CHANGE_SET__SCHEDULED__NOT_SET, {0}, BANDERA__FLAGS__V1__CHANGE_SET__FINISHED__NOT_SET, {0} }
+    , 0, {0,NULL}, BANDERA__FLAGS__V1__CHANGE_SET_STATE__CHANGE_SET_STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0,NULL, 0,NULL, 0,NULL, 0, NULL, {0,NULL}, 0, {0,NULL}, 0, 0, {0,NULL}, 0, 0,NULL, {0,NULL}, 0, 0, 0,NULL, 0,NULL, 0, BANDERA__FLAGS__V1__CHANGE_SET__SCHEDULED__NOT_SET, {0}, BANDERA__FLAGS__V1__CHANGE_SET__FINISHED__NOT_SET, {0} }
 
 
 /*
