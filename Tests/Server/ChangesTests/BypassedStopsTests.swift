@@ -294,7 +294,8 @@ struct BypassedStopsTests {
         #expect(warnings.contains("this stops") == (id == "ana"), "\(warnings)")
         #expect(warnings.contains(#"stays on for "zoe","#), "\(warnings)")
         try self.admin.run("segment add blocked kim")
-        #expect(try commit("", key, ["zoe", "kim"]).error.contains(#"be off for "kim""#))
+        let next = key == "staff" ? key : "team"
+        #expect(try commit("", next, ["zoe", "kim"]).error.contains(#"be off for "kim""#))
     }
 
     @Test(arguments: ["", "--source git"])

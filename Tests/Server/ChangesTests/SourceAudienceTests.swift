@@ -31,6 +31,18 @@ struct SourceAudienceTests {
         }
     }
 
+    @Test(arguments: [false, true])
+    func aCommitDecidesAnAudienceThatOthersHaveOpened(hasPilot: Bool) throws {
+        try self.commit("A, B")
+        try self.run("override set pay on --for plan=B")
+        try self.admin.send("PATCH", "\(Acme.production)/flags/pay", ["target_plans": []])
+        if hasPilot { try self.run("rollout pay 50", "on pay --plan E") }
+        try self.run("off pay --if device=phone")
+        try self.commit("B, C")
+        let served = try self.served("A", "B", "C", "D", "E")
+        #expect(served == [0, 40, served[2], 0, hasPilot ? 40 : 0] && served[2] > 0)
+    }
+
     @Test func aPilotIsNotTheGroupOfFilesThatStillWait() throws {
         try self.run("create pay", "on pay 20%")
         let share = try self.served("C")[0]

@@ -42,8 +42,12 @@ struct ElementMerge {
                 live.lists[name] ?? [],
                 elsewhere: flag?.items(standingFor: name) ?? []
             )
-            base.values[name] = Value.array(list).json
-            if isContested { contested.append(name) }
+            // Others have opened the flag to everybody, which no merge of entries can keep.
+            let isOpened =
+                ObjectFields.audienceNames.contains(name) && live[name] == nil && file[name] != nil
+                && !list.isEmpty && (group != nil || flag?.hasGroupRules == false)
+            base.values[name] = isOpened ? nil : Value.array(list).json
+            if isContested || isOpened { contested.append(name) }
         }
         guard
             let result = try? Self.merged(
