@@ -131,11 +131,14 @@ struct ListSequenceTests {
         let delay = random.pick([0, 0, 1, 2])
         let time = delay == 0 ? "" : "--at \(delay * 60 - random.pick([5, 20]))m"
         let command = "segment \(role == .blocked ? "add" : "remove") \(key) \(user) \(time)"
-        let answer = try self.admin.run(command)
+        let outcome = try self.admin.outcome("\(command) -o json")
+        // The files that wait can have pruned the list by then.
+        guard outcome.status == 0 || !outcome.error.contains("there is no segment") else { return }
+        let answer = try JSON(parsing: outcome.output)
         self.script.append("\(command): \(answer["warnings"]) \(answer["effects"])")
         // Its answer can say that it will not have this effect.
         guard answer["effects"].each("kind").array.contains("loss"),
-            !answer["warnings"].description.contains("no user gets another value")
+            !answer["warnings"].description.contains("stays on for")
         else { return }
         self.stops.append(Stop(role: role, user: user, hour: self.hour + delay))
     }

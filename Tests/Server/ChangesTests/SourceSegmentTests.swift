@@ -51,12 +51,12 @@ struct SourceSegmentTests {
         #expect(try self.segments().array.isEmpty)
     }
 
-    @Test(arguments: ["a, b", "a, b, u0"])
-    func aRenamedListGoesOnceTheFilesHaveItsIDs(ids: String) throws {
+    @Test func aRenamedListGoesOnceTheFilesHaveItsIDs() throws {
         try self.commit("pilots")
         try self.add(1)
-        try self.commit("early", ids)
-        #expect(try self.segments() == (ids == "a, b" ? ["early", "pilots"] : ["early"]))
+        #expect(throws: (any Error).self) { try self.commit("early", "a, b") }
+        try self.commit("early", "a, b, u0")
+        #expect(try self.segments() == ["early"])
     }
 
     @Test func aListWithOnlyItsOwnEditsIsPruned() throws {

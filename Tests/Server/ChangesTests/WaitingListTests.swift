@@ -163,6 +163,37 @@ struct WaitingListTests {
         #expect(try self.admin.output("schedule list -o table").contains("put 1 segment: beta"))
     }
 
+    @Test func aMovePastTheEditThatKeepsAnIDSaysSo() throws {
+        let end = try self.admin.run("segment remove beta a b --at 1h")
+        try self.admin.run("segment add beta a --at \(end["at"].string)")
+        #expect(
+            try self.admin.command("schedule move \(end["id"]) --at 2h").error.contains("after")
+        )
+    }
+
+    @Test(arguments: [true, false]) func anUndoLeavesAnIDThatWasAddedAgain(isAgain: Bool) throws {
+        let first = try self.admin.run("segment add beta c d")["id"]
+        let second = try self.admin.run("segment remove beta c")["id"]
+        try self.admin.run(isAgain ? "segment add beta c" : "undo \(second)")
+        let warnings = try self.admin.command("undo \(first)").error
+        #expect(warnings.contains(#"leaves out "c""#) == isAgain)
+        #expect(try self.members() == ["a", "b"] + (isAgain ? ["c"] : []))
+    }
+
+    @Test func filesThatAnotherEditHasStoppedAreScheduledAgain() throws {
+        let commit = { (ids: String, options: String) in
+            let file = "segments: [{key: beta, included: [\(ids)]}]"
+            try self.admin.command("apply -f - --source git \(options)", input: file)
+        }
+        _ = try commit("a, b", "")
+        let id = try self.admin.run("segment add beta c --at 10m")["id"]
+        _ = try commit("a, b, d", "--at 20m")
+        try self.admin.run("schedule cancel \(id)")
+        _ = try commit("a, b, d", "")
+        _ = try commit("a, b, d", "--at 20m")
+        #expect(try self.members() == ["a", "b"] && self.members(after: 1) == ["a", "b", "d"])
+    }
+
     @Test func aPartIsNoList() throws {
         #expect(try self.admin.outcome("segment add beta.part-01 c").error.contains("reserved"))
     }

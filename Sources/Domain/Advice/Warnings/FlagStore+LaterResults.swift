@@ -98,9 +98,13 @@ extension FlagStore {
                     let at = stored.set.at,
                     stored.set.count <= ChangeSetLimits.forecastPartsMax
                 else { return nil }
+                let own = stored.parts.filter { !objects.isDisjoint(with: $0.objectsRead) }
+                // It can create the segments that its flags name.
+                let named = Set(own.flatMap(\.objectsRead)).filter { $0.kind == .segment }
                 let parts = Array(
                     stored.parts.lazy.filter {
-                        !objects.isDisjoint(with: $0.objectsRead) && reader.mayRead($0)
+                        (!objects.isDisjoint(with: $0.objectsRead) || named.contains($0.object))
+                            && reader.mayRead($0)
                     }.prefix(ChangeImpact.flagsMax)
                 )
                 let start = outlook.store

@@ -105,7 +105,9 @@ extension FlagStore {
                 {
                     return .stopsSchedule(name, conflict.object)
                 }
-                if mine < theirs, stored.isSegmentPatch, source == ChangeSet.listSource {
+                if stored.isSegmentPatch,
+                    source == ChangeSet.listSource || mine >= theirs && !source.isEmpty
+                {
                     return nil
                 }
                 // These have planned on the results of the earlier set.
@@ -140,7 +142,7 @@ extension FlagStore {
                     return .exceptionHolds(name)
                 }
                 // Edits of IDs meet only in the IDs of a reminder.
-                guard set.at != nil, !stored.isSegmentPatch || source != ChangeSet.listSource else {
+                guard set.at != nil, set.source.isEmpty || source != ChangeSet.listSource else {
                     return nil
                 }
                 return own.sharedObject(with: claims).map {

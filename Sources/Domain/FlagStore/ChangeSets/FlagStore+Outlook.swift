@@ -56,7 +56,7 @@ package struct Outlook: Sendable {
         let relevant = earlier.reversed().map { stored in
             let own = stored.parts.reversed().filter { part in
                 guard parts != nil else { return true }
-                guard objects.contains(part.object) || present.drops(lists, with: part) else {
+                guard objects.contains(part.object) || present.reorders(lists, with: part) else {
                     return false
                 }
                 objects.formUnion(part.objectsRead + part.segmentObjects)
@@ -197,13 +197,14 @@ extension FlagStore {
             .compactMap { self.changeSets[organization, $0.id] }
     }
 
-    /// Whether a part takes one of some segments out of the rules of a flag.
-    fileprivate func drops(_ segments: Set<ChangedObject>, with part: ChangePart) -> Bool {
+    /// Whether a part can take one of some segments out of a flag, or put users ahead of it.
+    fileprivate func reorders(_ segments: Set<ChangedObject>, with part: ChangePart) -> Bool {
         guard !segments.isEmpty, case .updateFlag(let place, let key, let patch) = part.command,
-            patch.rules != nil, let flag = self.flag(place, key)?.flag
+            patch.rules != nil || patch.targets != nil, let flag = self.flag(place, key)?.flag
         else { return false }
-        return Set(flag.targeting.segmentKeys).subtracting(patch.values.targeting.segmentKeys)
-            .contains { segments.contains(ChangedObject(.segment, $0, in: place.environment)) }
+        return flag.targeting.segmentKeys.contains {
+            segments.contains(ChangedObject(.segment, $0, in: place.environment))
+        }
     }
 
     /// The state that some parts of a waiting set start from.
@@ -288,7 +289,7 @@ extension ChangeSet {
     /// Whether it is proposed, or was approved.
     package var isReviewed: Bool { self.state == .proposed || self.isApproved }
 
-    func runsBefore(_ other: ChangeSet) -> Bool {
+    package func runsBefore(_ other: ChangeSet) -> Bool {
         (self.at ?? self.createdAt, self.id) < (other.at ?? other.createdAt, other.id)
     }
 }

@@ -28,36 +28,35 @@ struct ListGuard {
             grouping: stored.parts.filter { flags.contains($0.object) },
             by: \.object
         )
-        var indexes: [String: (before: SegmentIndex, after: SegmentIndex)] = [:]
+        var indexes: [String: SegmentIndex] = [:]
         // The budget makes the order matter.
         for object in flags.sorted(by: {
             ($0.environment, $0.subject) < ($1.environment, $1.subject)
         }) {
             let place = EnvironmentID(organization: owner, environment: object.environment)
             guard let flag = self.store.flag(place, FlagKey(object.subject))?.flag else { continue }
-            let (before, after) = indexes[place.environment] ?? self.indexes(of: place, stored)
-            indexes[place.environment] = (before, after)
+            let after = indexes[place.environment] ?? self.segments(of: place, after: stored)
+            indexes[place.environment] = after
             for segment in used[object] ?? [] {
                 let changes = self.changes[segment] ?? []
                 let difference = merge.difference(by: changes, in: place)
                 guard !difference.isEmpty, difference.root != nil else { continue }
-                let old = SegmentReach(of: flag, in: before)
-                // Other segments only get ahead of one that stops the flag.
-                guard parts[object] != nil || old.stopping.contains(segment.subject) else {
-                    continue
-                }
+                let old = SegmentReach(of: flag, in: after.base)
+                // A list that gives a flag only loses its IDs with the flag's rules, or with its own change.
+                guard
+                    parts[object] != nil || after.isChanged(segment.subject)
+                        || old.stopping.contains(segment.subject)
+                else { continue }
                 var conflict = changes.conflict
                 conflict.isBeyondMergeLimit = !merge.budget.spend(on: flag)
                 guard !conflict.isBeyondMergeLimit else { return conflict }
-                let read = before.readCount + after.readCount
+                let read = after.readCount
                 let result = flag.stating(parts[object] ?? [], of: stored.set)
                 for bypass in SegmentBypass.all(from: old, to: SegmentReach(of: result, in: after))
                 where bypass.key == segment.subject && difference.isPassed(by: bypass, in: after) {
                     return conflict
                 }
-                conflict.isBeyondMergeLimit = !merge.budget.spend(
-                    searching: before.readCount + after.readCount - read
-                )
+                conflict.isBeyondMergeLimit = !merge.budget.spend(searching: after.readCount - read)
                 guard !conflict.isBeyondMergeLimit else { return conflict }
             }
         }
@@ -88,15 +87,10 @@ struct ListGuard {
             .filter { used[$0] != nil }
     }
 
-    /// The segments of an environment before and after a set.
-    private func indexes(
-        of place: EnvironmentID,
-        _ stored: StoredChangeSet
-    ) -> (before: SegmentIndex, after: SegmentIndex) {
-        let lookup = { [store = self.store] in store.segment(place, $0) }
+    private func segments(of place: EnvironmentID, after stored: StoredChangeSet) -> SegmentIndex {
         let stated = stored.parts.compactMap { part -> SegmentDefinition? in
             if case .putSegment(place, let segment) = part.command { segment } else { nil }
         }
-        return (SegmentIndex(lookup), SegmentIndex(lookup, with: stated))
+        return SegmentIndex { [store = self.store] in store.segment(place, $0) }.with(stated)
     }
 }

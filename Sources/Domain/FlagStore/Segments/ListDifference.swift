@@ -25,7 +25,7 @@ struct ListDifference: Sendable {
     /// Whether a flag would no longer heed one of its IDs.
     func isPassed(by bypass: SegmentBypass, in segments: SegmentIndex) -> Bool {
         zip([.added, .removed, .excluded], [self.joined, self.left, self.excluded]).contains {
-            !$1.isEmpty && !bypass.passed($0, among: $1.values, in: segments).isEmpty
+            !bypass.passed($0, among: $1.values, in: segments, isPending: true).isEmpty
         }
     }
 

@@ -8,20 +8,34 @@ package final class SegmentIndex {
         case excluded, included, rules
     }
 
-    /// The entries that it has read so far, which are its cost.
-    private(set) var readCount = 0
     private let lookup: (String) -> Segment?
-    /// The keys of the whole segments that differ from the stored ones.
+    private let original: SegmentIndex?
+    /// The keys of the whole segments that differ from those of `base`.
     private let changed: Set<String>
     private var sets: [List: [String: Set<Value>]] = [:]
     private var newIDs: [String: Set<Value>] = [:]
+    private var count = 0
 
-    /// - Parameter changes: segments and parts that take the place of the stored ones.
-    package init(_ stored: @escaping (String) -> Segment?, with changes: [SegmentDefinition] = []) {
-        let own = changes.map(Segment.init(unstored:)).lookup
-        self.lookup = { own($0) ?? stored($0) }
-        self.changed = Set(changes.map(\.wholeKey))
+    package init(_ lookup: @escaping (String) -> Segment?) {
+        (self.lookup, self.original, self.changed) = (lookup, nil, [])
     }
+
+    private init(_ changes: [SegmentDefinition], since base: SegmentIndex) {
+        let own = changes.map(Segment.init(unstored:)).lookup
+        self.lookup = { own($0) ?? base.lookup($0) }
+        (self.original, self.changed) = (base, Set(changes.map(\.wholeKey)))
+    }
+
+    /// The segments after a change of some segments and parts.
+    package func with(_ changes: [SegmentDefinition]) -> SegmentIndex {
+        SegmentIndex(changes, since: self)
+    }
+
+    /// The segments before that change.
+    package var base: SegmentIndex { self.original ?? self }
+
+    /// The entries that it and its base have read so far, which are their cost.
+    var readCount: Int { self.count + (self.original?.count ?? 0) }
 
     /// A segment without its parts, or a part.
     package subscript(key: String) -> SegmentDefinition? { self.lookup(key)?.definition }
@@ -45,18 +59,19 @@ package final class SegmentIndex {
             case .included: root.joined(self.lookup).included.map(Value.string)
             case .rules: bare.document[list.rawValue].arrayItems ?? []
             }
-        self.readCount += entries.count
+        self.count += entries.count
         let set = Set(entries)
         self.sets[list, default: [:]][key] = set
         return set
     }
 
-    /// The IDs that its changes add to a segment.
-    func ids(joining key: String, since stored: SegmentIndex) -> Set<Value> {
+    /// The included IDs of a whole segment.
+    func ids(of key: String) -> Set<Value> { self.entries(.included, of: key) }
+
+    /// Those that its base lacks.
+    func ids(joining key: String) -> Set<Value> {
         guard self.isChanged(key) else { return [] }
-        let ids =
-            self.newIDs[key]
-            ?? self.entries(.included, of: key).subtracting(stored.entries(.included, of: key))
+        let ids = self.newIDs[key] ?? self.ids(of: key).subtracting(self.base.ids(of: key))
         self.newIDs[key] = ids
         return ids
     }

@@ -4,12 +4,25 @@ internal import Merging
 
 /// The whole segments that the rules of a flag name, directly or through other segments.
 package struct SegmentReach {
+    /// The users who newly get a flag ahead of a segment that stops it.
+    package struct Lead: Hashable {
+        /// Those who are named by the segment's attribute.
+        package fileprivate(set) var ids: Set<Value> = []
+        /// Whether a rule that names no such IDs is new, or has come ahead.
+        package fileprivate(set) var hasNewRule = false
+        /// Whether such a rule was ahead already and has other users, or lists of another attribute have more.
+        package fileprivate(set) var hasMoreUsers = false
+
+        /// Whether it is sure to take nobody from the segment.
+        var isEmpty: Bool { self.ids.isEmpty && !self.hasNewRule && !self.hasMoreUsers }
+    }
+
     /// Those whose members a rule keeps from the flag.
     package private(set) var stopping: Set<String> = []
     /// Those whose members a rule gives the flag.
     package private(set) var giving: Set<String> = []
     let segments: SegmentIndex
-    private let flag: Flag
+    let flag: Flag
     /// For each of `stopping`, the rules before its first that give the flag to somebody.
     private var ahead: [String: [Rule]] = [:]
 
@@ -43,35 +56,57 @@ package struct SegmentReach {
         }
     }
 
-    /// The IDs that pass one of `stopping`, and did not pass a segment of an earlier version; `nil` if any ID can.
-    func ids(passing stop: String, replacing key: String, of before: SegmentReach) -> Set<Value>? {
-        guard let field = before.segments[key]?.field, self.segments[stop]?.field == field else {
-            return nil
-        }
-        let known = (before.ahead[key] ?? []).map(\.clauses)
-        var ids: Set<Value> = []
-        for rule in self.ahead[stop] ?? [] {
-            if known.contains(rule.clauses) || known.contains(where: rule.clauses.implies) {
-                let named = rule.clauses.filter { $0.comparison == .segment && !$0.isNegated }
-                for name in named.flatMap(\.texts) where self.segments[name]?.field == field {
-                    ids.formUnion(self.segments.ids(joining: name, since: before.segments))
-                }
-            } else if let lists = self.lists(limiting: rule, to: field) {
-                for list in lists { ids.formUnion(list) }
-            } else if rule.movedList == nil {
-                return nil
+    /// Those of some IDs that the flag also names outside one of `giving`.
+    package func ids(givenBesides key: String, among ids: Set<Value>) -> Set<Value> {
+        guard !ids.isEmpty, let field = self.segments[key]?.field else { return [] }
+        let members = { (keys: Set<String>) in
+            keys.filter { $0 != key && self.segments[$0]?.field == field }.flatMap { other in
+                ids.intersection(self.segments.ids(of: other))
+                    .subtracting(self.segments.entries(.excluded, of: other))
             }
         }
-        if self.flag.targeting != before.flag.targeting { ids.formUnion(self.testers(of: field)) }
-        return ids.subtracting(before.ids(passing: key, among: ids))
+        return ids.intersection(self.testers(of: field)).union(members(self.giving))
+            .subtracting(members(self.stopping))
     }
 
-    /// The IDs to which its targets and overrides give the flag.
-    private func testers(of field: String) -> Set<Value> {
-        let rows = FlagRanking(self.flag).rows.filter {
-            $0.share > .none && !$0.isMoved && $0.list?.field == field
+    /// The users who are ahead of one of `stopping`, and were not ahead of a segment of an earlier version.
+    func lead(over stop: String, replacing key: String, of before: SegmentReach) -> Lead {
+        guard let field = before.segments[key]?.field, self.segments[stop]?.field == field else {
+            return Lead(hasNewRule: true)
         }
-        return Set(rows.flatMap(\.ids).map(Value.string))
+        let known = before.ahead[key] ?? []
+        var lead = Lead()
+        for rule in self.ahead[stop] ?? [] {
+            if known.contains(rule) || known.contains(where: { rule.clauses.implies($0.clauses) }) {
+                let named = rule.clauses.filter { $0.comparison == .segment && !$0.isNegated }
+                for name in named.flatMap(\.texts) where self.segments[name]?.field == field {
+                    lead.ids.formUnion(self.segments.ids(joining: name))
+                }
+            } else if let lists = self.lists(limiting: rule, to: field) {
+                for list in lists { lead.ids.formUnion(list) }
+            } else if rule.movedList != nil || known.contains(where: { $0.id == rule.id }) {
+                lead.hasMoreUsers = true
+            } else {
+                return Lead(hasNewRule: true)
+            }
+        }
+        if self.flag.targeting != before.flag.targeting {
+            let added = self.testers.subtracting(before.testers)
+            lead.ids.formUnion(added.filter { $0[0] == field }.map { .string($0[1]) })
+            if added.contains(where: { $0[0] != field }) { lead.hasMoreUsers = true }
+        }
+        lead.ids.subtract(before.ids(passing: key, among: lead.ids))
+        return lead
+    }
+
+    /// The field and the value of each user or group to which its targets and overrides give the flag.
+    private var testers: Set<[String]> {
+        let rows = FlagRanking(self.flag).rows.filter { $0.share > .none && !$0.isMoved }
+        return Set(rows.flatMap { row in row.ids.map { [row.list?.field ?? "", $0] } })
+    }
+
+    private func testers(of field: String) -> Set<Value> {
+        Set(self.testers.lazy.filter { $0[0] == field }.map { .string($0[1]) })
     }
 
     /// Lists of IDs that have all users of a rule; `nil` if it names none.
@@ -81,7 +116,7 @@ package struct SegmentReach {
             guard clause.comparison == .segment, !clause.isNegated,
                 clause.texts.allSatisfy({ self.segments.isList($0, of: field) })
             else { return nil }
-            return clause.texts.map { self.segments.entries(.included, of: $0) }
+            return clause.texts.map { self.segments.ids(of: $0) }
         }.first
     }
 }

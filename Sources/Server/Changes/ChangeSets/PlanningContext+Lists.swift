@@ -66,10 +66,11 @@ extension PlanningContext {
         of set: ChangeSet,
         to time: Timestamp
     ) -> [Phrase] {
-        guard let old = set.at else { return [] }
+        guard set.at != nil else { return [] }
         let (added, removed) = (IDSet(patch.added), IDSet(patch.removed))
         return self.store.schedules(of: set.organization).compactMap { stored in
-            guard stored.set.id != set.id, let at = stored.set.at, (at <= old) != (at <= time),
+            guard stored.set.id != set.id, let at = stored.set.at,
+                stored.set.runsBefore(set) != (at <= time),
                 let other = SegmentPatch(stored.parts), other.environment == patch.environment,
                 other.key == patch.key,
                 let id = other.added.first(where: removed.contains)

@@ -103,12 +103,56 @@ struct Undoing {
             base: later.definition
         )
         guard merge.overlap != .conflict else { return false }
-        let wanted = try self.followingSource(merge.merged, of: present.definition, change)
+        var wanted = try self.followingSource(merge.merged, of: present.definition, change)
+        if present.revision > change.revisions.upperBound {
+            try self.keepLaterEdits(of: present.definition, in: &wanted, change)
+        }
         guard wanted != present.definition else { return true }
         self.stages[.restoreObjects, default: []].append(
             WriteRequest(command: .putSegment(environment, wanted), basedOn: present.revision)
         )
         return true
+    }
+
+    /// Leaves the IDs as they are that somebody has edited in the same way again: the latest decision holds.
+    private mutating func keepLaterEdits(
+        of present: SegmentDefinition,
+        in wanted: inout SegmentDefinition,
+        _ change: PastChange
+    ) throws(Status) {
+        let lists = [
+            (ObjectFields.included, \SegmentDefinition.included),
+            (ObjectFields.excluded, \SegmentDefinition.excluded),
+        ]
+        for (name, list) in lists {
+            let (old, new) = (present[keyPath: list], wanted[keyPath: list])
+            var (open, kept) = (
+                IDSet(old).values.symmetricDifference(IDSet(new).values), Set<Value>()
+            )
+            guard !open.isEmpty else { continue }
+            try Status.reading { () throws(LedgerError) in
+                try self.ledger.visitChanges(
+                    of: change.object,
+                    in: self.organization,
+                    at: self.context.store.applied,
+                    limit: ChangeLimits.objectHistoryRowsMax
+                ) { row in
+                    guard row.revision > change.revisions.upperBound else { return false }
+                    let edited = Set(row.before[name].arrayItems ?? [])
+                        .symmetricDifference(row.after[name].arrayItems ?? []).intersection(open)
+                    open.subtract(edited)
+                    if row.source != UndoRequest.source { kept.formUnion(edited) }
+                    return !open.isEmpty
+                }
+            }
+            guard let names = kept.names else { continue }
+            let isKept = { (id: String) in kept.contains(.string(id)) }
+            wanted[keyPath: list] = new.filter { !isKept($0) } + old.filter(isKept)
+            if IDSet(wanted[keyPath: list]).values == IDSet(old).values {
+                wanted[keyPath: list] = old
+            }
+            self.warnings.append(.editedAgain(names, change.object.phrase))
+        }
     }
 
     /// Takes back the change of an object whose rows hold whole documents.

@@ -67,6 +67,11 @@ struct NamedSource: Sendable {
         } isOwed: { id, object, field in
             guard let set = store.changeSet(id, of: owner)?.set else { return false }
             // A rejected proposal is reviewed again, but a cancelled schedule must not return.
+            if set.at != nil, set.state != .cancelled, time != nil,
+                set.conflict?.isAboutOtherEdit == true
+            {
+                return true
+            }
             return (set.at == nil ? id > lastApplied[set.environments] ?? .zero : set.isWaiting)
                 && hasSameTime(set)
                 && set.conflict?.overrules(field, of: object) != true
@@ -216,6 +221,11 @@ extension ApplyRequest {
 }
 
 extension ChangeConflict {
+    /// Whether it is the edit of a list or the end of another schedule, which is no decision against the set.
+    fileprivate var isAboutOtherEdit: Bool {
+        [ChangedObject.Kind.segment.rawValue, ChangeSet.kind].contains(self.kind)
+    }
+
     /// Whether somebody has rolled a flag back, or set this field of it, after the set was submitted.
     fileprivate func overrules(_ field: Flag.Field?, of object: ChangedObject) -> Bool {
         object == ChangedObject(.flag, self.subject, in: self.environment)

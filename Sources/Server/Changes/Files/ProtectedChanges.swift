@@ -18,6 +18,8 @@ struct ProtectedChanges: Sendable {
     private var segments: [ChangedObject: SegmentStopSearch] = [:]
     /// For the entries that stay in a segment or out of it, and that a flag would pass.
     private var passed: [ChangedObject: SegmentStopSearch] = [:]
+    /// The same in the earlier life of a segment that the files create: they may only have copied those edits.
+    private var revived: [ChangedObject: SegmentStopSearch] = [:]
     private var lists = ScheduledLists()
 
     /// Compares differences with the schedules that run later than the request.
@@ -123,16 +125,35 @@ struct ProtectedChanges: Sendable {
     ) {
         let store = self.context.store
         let passages = BypassedStops(by: differences, of: self.owner, in: store).passages
-        self.lists = .init(Set(passages.map(\.segment)), of: self.owner, at: time, in: store)
+        let (owner, hasSource) = (self.owner, !self.source.isEmpty)
+        lazy var records = SourceRecords(of: owner, in: store)
+        var sent: [ChangedObject: SentElements?] = [:]
+        func isSent(_ id: Value, _ segment: ChangedObject) -> Bool {
+            let elements = sent[segment] ?? records.elements(of: segment)
+            sent[segment] = .some(elements)
+            return elements?.contains(id, in: ObjectFields.included) == true
+        }
+        self.lists = ScheduledLists(passedBy: passages, of: owner, at: time, in: store) {
+            !hasSource || isSent($0, $1)
+        }
         for passage in passages {
             let segment = passage.segment
             let mustStay = passage.change.keepsStops(for: request, by: self.context.caller)
-            // Only a source keeps a removal.
-            for (edit, entries) in passage.entries
-            where edit == .removed ? !self.source.isEmpty : !removed.contains(segment) {
-                let decided = edit.list == .included ? self.lists.decided[segment] : nil
+            for edit in SegmentBypass.Edit.allCases {
+                // Only a source keeps the edits that are no "off".
+                let isStop = edit == .excluded || passage.bypass.isStop && edit != .removed
+                guard isStop || hasSource else { continue }
+                var entries = passage.entries(edit)
+                if edit.list == .included { entries.subtract(self.lists.decided[segment] ?? []) }
+                for earlier in passage.created where !entries.isEmpty {
+                    self.revived[earlier, default: .init(in: earlier, mustStay: mustStay)]
+                        .add(edit, of: entries)
+                }
+                if isStop, removed.contains(segment) { continue }
+                // Each new ID of another list would need the whole history.
+                if edit == .removed { entries = entries.filter { isSent($0, segment) } }
                 self.passed[segment, default: .init(in: segment, mustStay: mustStay)]
-                    .add(edit, of: entries.subtracting(decided ?? []))
+                    .add(edit, of: entries)
             }
         }
     }
@@ -195,7 +216,8 @@ struct ProtectedChanges: Sendable {
             causes,
             stops: searches.compactMapValues(\.stops),
             segments: segments,
-            passed: Array(try self.stops(self.passed, reading: ledger, leaving: sent).values),
+            passed: try Array(self.stops(self.passed, reading: ledger, leaving: sent).values)
+                + self.stops(self.revived, reading: ledger, leaving: nil).values,
             lists: self.lists.edits,
             scheduled: searches.mapValues(\.scheduled)
         )
@@ -221,7 +243,7 @@ struct ProtectedChanges: Sendable {
     private func stops(
         _ segments: [ChangedObject: SegmentStopSearch],
         reading ledger: Ledger?,
-        leaving sent: (ChangedObject) -> SentElements?
+        leaving sent: ((ChangedObject) -> SentElements?)?
     ) throws(Status) -> [ChangedObject: SegmentStopSearch] {
         var searches = segments.filter { $1.isOpen }
         let wholes = Dictionary(grouping: searches, by: \.value.whole).mapValues { $0.map(\.key) }
@@ -238,6 +260,7 @@ struct ProtectedChanges: Sendable {
                 }
             }
         }
+        guard let sent else { return searches }
         for (whole, objects) in wholes
         where objects.contains(where: { searches[$0]?.found.isEmpty == false }) {
             let elements = sent(whole)

@@ -205,7 +205,9 @@ extension ChangePlan {
             limit: flagsMax
         )
         self.checkSpelling(of: asked, in: context)
-        self.warn(after.warnings(aboutNamedIDsIn: self.effects, since: before))
+        self.warn(
+            ListWarnings.all(about: self.effects, source: self.source, from: before, to: after)
+        )
         if self.source == FilePlan.source { self.checkNewStops(leaving: after) }
         if asked.count == 1 { self.checkRestore(asked[0].command) }
         self.checkWaitingChanges(

@@ -1,4 +1,3 @@
-internal import Advice
 internal import BanderaClientProtocol
 internal import BanderaReleases
 internal import Declarative
@@ -15,19 +14,29 @@ struct BypassedStops {
         let segment: ChangedObject
         /// The change of the flag, or else one of a segment.
         let change: ObjectChange
-        fileprivate let bypass: SegmentBypass
+        let bypass: SegmentBypass
         /// The first flag that passes it in this way.
         fileprivate let flag: FlagKey
         fileprivate let place: EnvironmentID
-        fileprivate let before: SegmentIndex
+        /// The segments after the files.
         fileprivate let after: SegmentIndex
 
         /// The entries whose edit it would take back, if a person has made that.
-        var entries: [SegmentBypass.Edit: Set<Value>] {
-            let all = SegmentBypass.Edit.allCases.map {
-                ($0, self.bypass.entries($0, from: self.before, to: self.after))
+        func entries(_ edit: SegmentBypass.Edit) -> Set<Value> {
+            self.bypass.entries(edit, in: self.after)
+        }
+
+        /// The segments that the files create in its place, which a revert can bring back from the history.
+        var created: [ChangedObject] {
+            let keys = self.bypass.isDropped ? self.bypass.new.sorted() : []
+            return keys.filter { self.after.base[$0] == nil }.map {
+                ChangedObject(.segment, $0, in: self.place.environment)
             }
-            return Dictionary(uniqueKeysWithValues: all.filter { !$1.isEmpty })
+        }
+
+        /// Those of the IDs that are yet to be removed which the files move to another list.
+        func moved(among ids: Set<Value>) -> Set<Value> {
+            self.bypass.passed(.removed, among: ids, in: self.after, isPending: true)
         }
     }
 
@@ -55,11 +64,9 @@ struct BypassedStops {
             reachedFrom: segments.map { .segment($0.object.subject) },
             in: place
         )
-        let lookup = { store.segment(place, $0) }
-        let before = SegmentIndex(lookup)
-        lazy var after = SegmentIndex(
-            lookup,
-            with: segments.compactMap { try? SegmentDefinition(document: $0.after) }
+        let before = SegmentIndex { store.segment(place, $0) }
+        lazy var after = before.with(
+            segments.compactMap { try? SegmentDefinition(document: $0.after) }
         )
         var known: Set<SegmentBypass> = []
         for key in Set(flags.keys).union(users).sorted() {
@@ -78,7 +85,6 @@ struct BypassedStops {
                         bypass: bypass,
                         flag: key,
                         place: place,
-                        before: before,
                         after: after
                     )
                 )
@@ -94,13 +100,19 @@ struct BypassedStops {
         let made = Dictionary(grouping: searches, by: \.whole)
         for passage in self.passages {
             for edit in SegmentBypass.Edit.allCases {
-                let found = made[passage.segment, default: []].flatMap {
-                    $0.found[edit]?.entries ?? []
+                for origin in [passage.segment] + passage.created {
+                    let found = made[origin, default: []].flatMap { $0.found[edit]?.entries ?? [] }
+                    let passed = found.isEmpty ? [] : passage.entries(edit).intersection(found)
+                    if let failure = passage.failure(edit, of: passed, in: origin.subject) {
+                        return failure
+                    }
                 }
-                if let failure = passage.failure(edit, of: Set(found), by: nil) { return failure }
                 for ids in scheduled[passage.segment] ?? [] {
-                    let failure = passage.failure(edit, of: ids.entries[edit] ?? [], by: ids.set)
-                    if let failure { return failure }
+                    let entries = ids.entries[edit] ?? []
+                    let passed = passage.bypass.passed(edit, among: entries, in: passage.after)
+                    if let failure = passage.failure(edit, of: passed, by: ids.set) {
+                        return failure
+                    }
                 }
             }
         }
@@ -109,75 +121,53 @@ struct BypassedStops {
 }
 
 extension BypassedStops.Passage {
-    /// - Parameter set: the schedule that will make the edit; `nil` if it was made.
+    /// The refusal for the entries that somebody has edited in a segment; `nil` for none.
     fileprivate func failure(
         _ edit: SegmentBypass.Edit,
         of entries: Set<Value>,
-        by set: Revision?
+        in origin: String
     ) -> FileFailure? {
-        guard !entries.isEmpty,
-            case let passed = self.bypass.passed(edit, among: entries, in: self.after),
-            let first = passed.map(\.json).min()
-        else { return nil }
-        let (key, ids) = (
-            self.bypass.key, first + (passed.count > 1 ? " and \(passed.count - 1) more" : "")
-        )
-        let start =
-            "nothing was changed: with these files, flag \(self.flag) in \(self.place) "
-            + (self.bypass.isBehindRule ? "has a new rule ahead, and might" : "would")
-        let state = self.bypass.isStop == (edit == .removed) ? "on" : "off"
-        if let set {
-            let act = edit == .removed ? "removes from" : "adds to"
-            return .conflict(
-                "\(start) not follow change set \(set) for \(ids), which it \(act) segment \(key)",
-                next: "wait until it has run, or cancel it and schedule it again for the segment "
-                    + "that the files use: bandera schedule cancel \(set)"
-            )
-        }
+        guard let ids = entries.names else { return nil }
         let (made, keeping, ending) =
             switch edit {
             case .excluded: ("excluded from", "exclude it from", "remove it from 'excluded' of")
             case .removed: ("taken out of", "leave it out of", "add it to")
             case .added, .addedRule: ("put in", "copy it into", "take it out of")
             }
+        let state = self.bypass.isStop == [.added, .addedRule].contains(edit) ? "off" : "on"
+        let advice = self.reordering(edit) ?? "\(keeping) the segment that the files use"
         return .conflict(
-            "\(start) no longer be \(state) for \(ids), which somebody has \(made) segment \(key)",
-            next:
-                "to keep that, \(keeping) the segment that the files use, and keep the order of the rules; "
-                + "to end it, \(ending) segment \(key) first, or change the flag by hand"
+            "\(self.opening(edit)) no longer be \(state) for \(ids), which somebody has \(made) segment \(origin)",
+            next: "to keep that, \(advice); to end it, \(ending) segment \(self.bypass.key) first, "
+                + "or change the flag by hand"
         )
     }
-}
 
-extension FlagStore {
-    /// Warns of the IDs that join a segment for which a flag is off, and that the flag names ahead of it.
-    func warnings(aboutNamedIDsIn effects: [Effect], since before: FlagStore) -> [Phrase] {
-        var changed: [EnvironmentID: [SegmentDefinition]] = [:]
-        for case .segment(let place, let segment) in effects {
-            changed[place, default: []].append(segment.definition)
-        }
-        var warnings: [Phrase] = []
-        for (place, segments) in changed {
-            let index = SegmentIndex { self.segment(place, $0) }
-            for (key, parts) in Dictionary(grouping: segments, by: \.wholeKey) {
-                let old = parts.flatMap { before.segment(place, $0.key)?.definition.included ?? [] }
-                lazy var new = IDSet(parts.flatMap(\.included)).values.subtracting(
-                    IDSet(old).values
-                )
-                for name in self.flags(reachedFrom: [.segment(key)], in: place).prefix(
-                    ChangeImpact.flagsMax
-                ) {
-                    guard let flag = self.flag(place, name)?.flag, flag.isServing,
-                        case let reach = SegmentReach(of: flag, in: index),
-                        reach.stopping.contains(key),
-                        case let named = reach.ids(passing: key, among: new), !named.isEmpty
-                    else { continue }
-                    warnings.append(
-                        .namedIDsPass(name, named.map(\.json).sorted().shortList { $0 }, key)
-                    )
-                }
-            }
-        }
-        return warnings.sorted { $0.english < $1.english }
+    /// The same for those that a schedule will edit.
+    fileprivate func failure(
+        _ edit: SegmentBypass.Edit,
+        of entries: Set<Value>,
+        by set: Revision
+    ) -> FileFailure? {
+        guard let ids = entries.names else { return nil }
+        let act = edit == .removed ? "removes from" : "adds to"
+        return .conflict(
+            "\(self.opening(edit)) not follow change set \(set) for \(ids), which it \(act) segment \(self.bypass.key)",
+            next: (self.reordering(edit) ?? "wait until it has run")
+                + ", or cancel the schedule and make it again afterwards: bandera schedule cancel \(set)"
+        )
+    }
+
+    private func opening(_ edit: SegmentBypass.Edit) -> String {
+        let isBehindRule = edit != .removed && self.bypass.lead?.hasNewRule == true
+        return "nothing was changed: with these files, flag \(self.flag) in \(self.place) "
+            + (isBehindRule ? "has a new rule ahead, and might" : "would")
+    }
+
+    /// The advice if the files only put users ahead of the segment.
+    private func reordering(_ edit: SegmentBypass.Edit) -> String? {
+        guard let lead = self.bypass.lead, edit != .removed else { return nil }
+        return (lead.hasNewRule ? "put the new rule behind that of" : "name it nowhere ahead of")
+            + " segment \(self.bypass.key)"
     }
 }

@@ -16,31 +16,47 @@ struct ScheduledLists: Sendable {
 
     init() {}
 
-    /// - Parameter time: that of the files; `nil` is now.
+    /// - Parameters:
+    ///   - all: those of the differences, before drift keeps the IDs that are yet to be removed.
+    ///   - time: that of the files; `nil` is now.
+    ///   - wasStated: whether earlier files can have had an ID in a segment; otherwise these only lack it.
     init(
-        _ segments: Set<ChangedObject>,
+        passedBy all: [BypassedStops.Passage],
         of owner: String,
         at time: Timestamp?,
-        in store: FlagStore
+        in store: FlagStore,
+        wasStated: (Value, ChangedObject) -> Bool
     ) {
-        guard !segments.isEmpty else { return }
+        guard !all.isEmpty else { return }
+        let segments = Dictionary(grouping: all, by: \.segment)
+        // Of the edits of an ID for one time, the last holds.
+        var last: [ChangedObject: (at: Timestamp, ids: Set<Value>)] = [:]
         // A proposal holds back no files; its reviewers see what it still does.
         for stored in store.schedules(of: owner).reversed() where stored.set.state == .scheduled {
-            guard let object = stored.parts.first?.object, segments.contains(object),
+            guard let object = stored.parts.first?.object, let passages = segments[object],
                 let patch = SegmentPatch(stored.parts), let at = stored.set.at
             else { continue }
-            let later = self.decided[object] ?? []
+            let isEarlier = time.map { at <= $0 } ?? false
+            let later =
+                isEarlier
+                ? self.decided[object] ?? []
+                : last[object].flatMap { $0.at == at ? $0.ids : nil } ?? []
             let (added, removed) = (IDSet(patch.added).values, IDSet(patch.removed).values)
+            let open = removed.subtracting(later)
+            let moved = passages.flatMap { passage in
+                passage.moved(among: open).filter {
+                    passage.bypass.isDropped || wasStated($0, object)
+                }
+            }
             self.edits[object, default: []].insert(
                 ScheduledIDs(
                     set: stored.set.id,
-                    entries: [
-                        .added: added.subtracting(later), .removed: removed.subtracting(later),
-                    ]
+                    entries: [.added: added.subtracting(later), .removed: Set(moved)]
                 ),
                 at: 0
             )
-            if let time, at <= time { self.decided[object] = later.union(added).union(removed) }
+            last[object] = (at, later.union(added).union(removed))
+            if isEarlier { self.decided[object] = last[object]?.ids }
         }
     }
 }

@@ -81,6 +81,31 @@ extension Phrase {
         es:
             "el flag {0} sigue encendido para {1}, porque los nombra antes del segmento {2}"
     )
+    static let namedIDsStay = Phrase(
+        en: "flag {0} stays on for {1}, because it also names them outside segment {2}",
+        es: "el flag {0} sigue encendido para {1}, porque también los nombra fuera del segmento {2}"
+    )
+    static let moreUsersAhead = Phrase(
+        en: "flag {0} has more users ahead of segment {1}: its members among them get the flag",
+        es:
+            "el flag {0} tiene más usuarios antes del segmento {1}: los miembros que estén entre ellos reciben el flag"
+    )
+    static let keepsOutNoMore = Phrase(
+        en: "flag {0} no longer keeps out {1}, from segment {2}",
+        es: "el flag {0} ya no deja fuera a {1}, del segmento {2}"
+    )
+    static let keepsOutNow = Phrase(
+        en: "flag {0} now keeps out {1}, which segment {2} lacks",
+        es: "el flag {0} ahora deja fuera a {1}, que el segmento {2} no tiene"
+    )
+    static let listsNoMore = Phrase(
+        en: "the segments of flag {0} no longer have {1}, from segment {2}",
+        es: "los segmentos del flag {0} ya no tienen a {1}, del segmento {2}"
+    )
+    static let listsNowToo = Phrase(
+        en: "the segments of flag {0} now have {1}, which segment {2} lacks",
+        es: "los segmentos del flag {0} ahora tienen a {1}, que el segmento {2} no tiene"
+    )
     static let rulesStillInclude = Phrase(
         en:
             "the rules of segment {0} can still include users whom it does not list; its list of exclusions overrides the rules",

@@ -40,6 +40,10 @@ extension Phrase {
         en: "revision {1} turned off {0} again; to end that, undo that revision",
         es: "la revisión {1} volvió a apagar {0}; para cambiarlo, deshaz esa revisión"
     )
+    static let editedAgain = Phrase(
+        en: "this leaves out {0}, which somebody has edited again in {1} since",
+        es: "esto omite a {0}, que alguien volvió a editar después en {1}"
+    )
     static let staysRemoved = Phrase(
         en: "{0} does not return to {1}, because the source {2} has removed it since",
         es: "{0} no vuelve a {1}, porque la fuente {2} lo quitó después"

@@ -52,7 +52,10 @@ package struct SourceMerge: Sendable {
         self.anticipated = Set(anticipated.map(\.set.id))
         self.resources = records.resources
         self.stored = self.resources.compactMapValues(SourceRecord.init)
-        for item in plan.desired.segments { self.joinRecords(of: item) }
+        for item in plan.desired.segments {
+            self.joinRecords(of: item)
+            self.forgetPruning(of: item, hasRun)
+        }
         let changes = Dictionary(plan.steps.map(\.change).map { ($0.object, $0) }) { $1 }
         let objects =
             plan.desired.objects
@@ -214,6 +217,17 @@ package struct SourceMerge: Sendable {
         else { return }
         self.stored[name(item.definition.key)] = whole
         self.obsolete.formUnion(item.definition.partKeys.map(name))
+    }
+
+    /// A segment that somebody has created again is not the one that the source has pruned.
+    private mutating func forgetPruning(of item: DesiredState.PlacedSegment, _ hasRun: HasRun) {
+        let (place, key) = (item.environment, item.definition.key)
+        let name = SourceRecord.name(of: ChangedObject(.segment, key, in: place.environment))
+        guard let record = self.own(name), record.hashes[ObjectFields.existence] == nil,
+            record.sets[ObjectFields.existence].map({ hasRun($0, false) }) ?? true,
+            self.current.segments[place]?[key] != nil
+        else { return }
+        self.stored[name] = nil
     }
 
     private func own(_ name: String) -> SourceRecord? {

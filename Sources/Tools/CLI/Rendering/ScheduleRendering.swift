@@ -36,11 +36,7 @@ struct ScheduleRendering {
             lines += self.lines(of: response) + [self.sentence(response)]
         } else {
             let own = Set(response.changes.map(\.subject))
-            let isNew = response.changes.contains { $0.action == "create" }
-            lines += response.effects.filter {
-                !own.isEmpty
-                    && ($0.flag.isEmpty ? $0.kind == "pending" && !isNew : !own.contains($0.flag))
-            }.map(\.line)
+            lines += response.effects.filter { !own.isEmpty && !own.contains($0.flag) }.map(\.line)
             lines.append(
                 isApplied
                     ? "applied\(self.place(of: response)); take it back: \(self.undo(of: response))"

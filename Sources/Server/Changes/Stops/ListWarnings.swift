@@ -1,0 +1,114 @@
+internal import Advice
+internal import BanderaReleases
+internal import FlagStore
+internal import Flags
+
+/// Names the IDs for which a change of lists or rules does something else than its differences show.
+struct ListWarnings {
+    private let place: EnvironmentID
+    private let store: FlagStore
+    private let segments: SegmentIndex
+    /// The segments and parts that change.
+    private let changed: [SegmentDefinition]
+    /// The changed flags as they were.
+    private let flags: [Flag]
+
+    /// The warnings about some effects, by the `source` of their change set.
+    static func all(
+        about effects: [Effect],
+        source: String,
+        from before: FlagStore,
+        to after: FlagStore
+    ) -> [Phrase] {
+        var changed: [EnvironmentID: (segments: [SegmentDefinition], flags: Set<FlagKey>)] = [:]
+        for effect in effects {
+            if case .segment(let place, let segment) = effect {
+                changed[place, default: ([], [])].segments.append(segment.definition)
+            } else if case .flag(let row) = effect, source != ChangeSet.switchSource,
+                row.before?.targeting.segmentKeys.isEmpty == false
+            {
+                changed[row.environment, default: ([], [])].flags.insert(row.after.key)
+            }
+        }
+        return changed.sorted { $0.key < $1.key }.flatMap { place, own in
+            let lists = ListWarnings(
+                place: place,
+                store: after,
+                segments: SegmentIndex { before.segment(place, $0) }.with(own.segments),
+                changed: own.segments,
+                flags: own.flags.sorted().compactMap { before.flag(place, $0)?.flag }
+            )
+            return lists.idleEdits(countingRemovals: source == ChangeSet.listSource)
+                + lists.bypasses(countingDoubts: source == ChangeSet.fileSource)
+        }
+    }
+
+    /// The IDs that join a blocklist or leave a list of pilots, and keep a flag that names them elsewhere.
+    private func idleEdits(countingRemovals: Bool) -> [Phrase] {
+        Dictionary(grouping: self.changed, by: \.wholeKey).sorted { $0.key < $1.key }.flatMap {
+            key,
+            parts in
+            lazy var now = IDSet(parts.flatMap(\.included)).values
+            lazy var old = IDSet(parts.flatMap { self.segments.base[$0.key]?.included ?? [] })
+                .values
+            lazy var joined = now.subtracting(old)
+            lazy var left = old.subtracting(now)
+            let names = self.store.flags(reachedFrom: [.segment(key)], in: self.place)
+            return names.prefix(ChangeImpact.flagsMax).compactMap { name -> Phrase? in
+                guard let reach = self.reach(of: name) else { return nil }
+                if reach.stopping.contains(key) {
+                    return reach.ids(passing: key, among: joined).names.map {
+                        .namedIDsPass(name, $0, key)
+                    }
+                }
+                guard countingRemovals, reach.giving.contains(key) else { return nil }
+                return reach.ids(givenBesides: key, among: left).names.map {
+                    .namedIDsStay(name, $0, key)
+                }
+            }
+        }
+    }
+
+    /// The IDs for which a changed flag no longer follows one of its segments.
+    private func bypasses(countingDoubts: Bool) -> [Phrase] {
+        var known: Set<SegmentBypass> = []
+        return self.flags.flatMap { flag -> [Phrase] in
+            guard flag.isServing, let reach = self.reach(of: flag.key) else { return [] }
+            let all = SegmentBypass.all(from: .init(of: flag, in: self.segments.base), to: reach)
+            return all.filter { known.insert($0).inserted }.flatMap {
+                self.warnings(about: $0, of: flag.key, countingDoubts: countingDoubts)
+            }
+        }
+    }
+
+    private func warnings(
+        about bypass: SegmentBypass,
+        of flag: FlagKey,
+        countingDoubts: Bool
+    )
+        -> [Phrase]
+    {
+        let key = bypass.key
+        if let lead = bypass.lead, lead.hasNewRule || lead.ids.isEmpty {
+            let isMore = lead.hasNewRule || lead.hasMoreUsers && countingDoubts
+            return isMore ? [.moreUsersAhead(flag, key)] : []
+        }
+        let lost = bypass.entries(.added, in: self.segments).names.map {
+            (bypass.isStop ? Phrase.keepsOutNoMore : .listsNoMore)(flag, $0, key)
+        }
+        let gained = (bypass.isDropped ? bypass.entries(.removed, in: self.segments) : []).names
+            .map { (bypass.isStop ? Phrase.keepsOutNow : .listsNowToo)(flag, $0, key) }
+        return [lost, gained].compactMap(\.self)
+    }
+
+    /// `nil` for a flag that is off.
+    private func reach(of name: FlagKey) -> SegmentReach? {
+        guard let flag = self.store.flag(self.place, name)?.flag, flag.isServing else { return nil }
+        return SegmentReach(of: flag, in: self.segments)
+    }
+}
+
+extension Set<Value> {
+    /// The first IDs in order, and the count if there are more; `nil` for none.
+    var names: String? { self.isEmpty ? nil : self.map(\.json).sorted().shortList { $0 } }
+}
