@@ -4,13 +4,13 @@ import VirtualCluster
 
 /// No file leads a flag past an ID that a person has put in a segment to keep it off.
 struct BypassedStopsTests {
-    private let admin: User
+    let admin: User
 
     init() throws { self.admin = try Acme.start() }
 
     /// Sends segments, and a flag that is on for everybody unless its `fields` say otherwise.
     @discardableResult
-    private func send(
+    func send(
         _ command: String,
         _ segments: [String: [String]],
         _ fields: String?
@@ -27,7 +27,7 @@ struct BypassedStopsTests {
         "rollout_percentage: 100, rules: ['segment \(segment) -> off']"
     }
 
-    private func served(_ users: String...) throws -> [Bool] {
+    func served(_ users: String...) throws -> [Bool] {
         try users.map { try self.admin.run("evaluate pay --user \($0)")["value"] == true }
     }
 
@@ -290,73 +290,6 @@ struct BypassedStopsTests {
             "overrides: [{level: company, subject: c, variation: 'on'}]"
         )
         #expect(outcome.error.contains("more users ahead of segment blocked"))
-    }
-
-    /// Sends lists that each have a rule with the same result.
-    private func commit(
-        lists: [String: [String]],
-        _ serve: String,
-        _ options: String = ""
-    ) throws
-        -> User.Outcome
-    {
-        let rules = lists.keys.sorted().map { "'\($0): segment \($0) -> \(serve)'" }
-        let share = "rollout_percentage: \(serve == "off" ? 100 : 0)"
-        let fields = "\(share), rules: [\(rules.joined(separator: ", "))]"
-        return try self.send("apply --source git \(options)", lists, fields)
-    }
-
-    /// A split, a merge and a rename.
-    private static let restructurings = [
-        ["eu": ["bob"], "es": ["ana"], "us": ["eva"]], ["us": ["ana", "bob", "eva"]],
-        ["europe": ["ana", "bob"], "us": ["eva"]],
-    ]
-
-    @Test(arguments: Self.restructurings, ["on", "off"])
-    func anEditFollowsItsIDToAnotherList(lists: [String: [String]], serve: String) throws {
-        _ = try self.commit(lists: ["eu": ["ana", "bob"], "us": ["eva"]], serve)
-        let commit = { try self.commit(lists: lists, serve, $0) }
-        let id = try self.admin.run("segment remove eu ana --at 1h")["id"]
-        #expect(try commit("").error.contains("would not follow change set \(id)"))
-        try self.admin.run("schedule cancel \(id)")
-        #expect(try commit("--at 1h").status == 0)
-        #expect(try self.admin.command("segment remove eu ana").error.contains("this stops"))
-        #expect(try commit("--at 2h").error.contains(#""ana", which somebody has taken out"#))
-        try self.admin.run("segment add eu ana tom")
-        let outcome = try commit("--at 2h")
-        #expect(
-            outcome.error.contains(#""tom", which somebody has put in"#) == (lists["eu"] == nil)
-        )
-    }
-
-    @Test func aTrialThatWillEndCanJoinAnotherList() throws {
-        _ = try self.commit(lists: ["trial": [], "paying": ["eva"]], "on")
-        try self.admin.run("segment add trial ana")
-        try self.admin.run("segment remove trial ana --at 1h")
-        #expect(try self.commit(lists: ["trial": [], "paying": ["ana"]], "on").status == 0)
-        #expect(try self.admin.command("segment remove trial ana").error.contains("stays on for"))
-    }
-
-    @Test(arguments: ["on", "off"], [("add", "eva"), ("remove", "ana")])
-    func aRevertEndsNoEditThatARenameHasCopied(serve: String, edit: (String, String)) throws {
-        let commit = { try self.commit(lists: $0, serve, "--prune") }
-        _ = try commit(["old": ["ana", "bob"]])
-        try self.admin.run("segment \(edit.0) old \(edit.1)")
-        let ids = Set(["ana", "bob"]).symmetricDifference([edit.1]).sorted()
-        for _ in 1...2 { #expect(try commit(["new": ids]).status == 0) }
-        #expect(
-            try commit(["old": ["ana", "bob"]]).error.contains("\"\(edit.1)\", which somebody")
-        )
-        #expect(try commit(["old": ids]).status == 0)
-    }
-
-    @Test func aRevertNamesTheIDsThatItsListLacks() throws {
-        _ = try self.commit(lists: ["blocked": ["bob"]], "off")
-        _ = try self.commit(lists: ["fraud": ["ana", "bob"]], "off", "--prune")
-        #expect(try self.admin.output("segment add blocked eva -o table").contains("no flag uses"))
-        let warnings = try self.commit(lists: ["blocked": ["bob"]], "off", "--prune").error
-        #expect(warnings.contains(#"no longer keeps out "ana", from segment fraud"#), "\(warnings)")
-        #expect(try self.served("bob", "eva") == [false, false])
     }
 
     @Test(arguments: ["staff", "crew"], ["ana", "eva"])

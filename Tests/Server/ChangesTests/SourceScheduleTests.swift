@@ -39,6 +39,24 @@ struct SourceScheduleTests {
         #expect(warnings.contains("replaces") && !warnings.contains("this stops"), "\(warnings)")
     }
 
+    @Test(arguments: [("", false), ("--propose", true), ("--propose --at 1d", true)])
+    func filesThatMissedTheirApprovalAreProposedAgain(options: String, isSent: Bool) throws {
+        var git = self.first
+        try git.merge("other", ["description": "new"], "--propose --at 1d")
+        self.wait()
+        #expect(try (git.run("apply \(options)").json["state"] == "proposed") == isSent)
+    }
+
+    @Test(arguments: [("new", true), ("", true), ("newer", false)])
+    func filesForATimeReplaceTheProposalThatTheyRepeatOrRevert(text: String, ends: Bool) throws {
+        var git = self.first
+        let id = try git.merge("other", ["description": "new"], "--propose")["change_set"]
+        git.flags["other"] = text.isEmpty ? [:] : ["description": "\(text)"]
+        let answer = try git.run("apply --propose --at 1d").json
+        #expect(try self.state(id) == (ends ? "cancelled" : "proposed"))
+        #expect(answer["state"] == (text.isEmpty ? "unchanged" : "proposed"))
+    }
+
     @Test func aRevertCancelsTheSchedule() throws {
         var git = self.first
         let id = try git.merge("other", ["description": "new"], "--at 2d")["change_set"]

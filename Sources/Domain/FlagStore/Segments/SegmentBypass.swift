@@ -28,7 +28,9 @@ package struct SegmentBypass: Hashable {
     package private(set) var lead: SegmentReach.Lead?
     /// The other segments in its role; for stops only those behind no new rule, each with the IDs that are newly ahead of it.
     private var others: [String: Set<Value>] = [:]
-    /// The segments that are new in its role.
+    /// The segments that were in its role.
+    private let old: Set<String>
+    /// Those that are new in it.
     package let new: Set<String>
     /// Those, and the others in its role that change.
     private let successors: Set<String>
@@ -39,7 +41,7 @@ package struct SegmentBypass: Hashable {
         let (old, all) =
             isStop ? (before.stopping, after.stopping) : (before.giving, after.giving)
         (self.key, self.isStop, self.isDropped) = (key, isStop, !all.contains(key))
-        self.new = all.subtracting(old)
+        (self.old, self.new) = (old, all.subtracting(old))
         self.successors = self.new.union(all.filter { $0 != key && after.segments.isChanged($0) })
         self.isForAll = after.flag.rollout == .all && after.flag.rolloutAudience.isEverybody
         if isStop, !self.isDropped { self.lead = after.lead(over: key, replacing: key, of: before) }
@@ -55,15 +57,14 @@ package struct SegmentBypass: Hashable {
             before.stopping.sorted().map { ($0, true) }
             + before.giving.sorted().map { ($0, false) }
         return roles.map { SegmentBypass($0, isStop: $1, from: before, to: after) }.filter {
-            !$0.successors.isEmpty || $0.isStop && $0.lead?.isEmpty != true
+            !$0.successors.isEmpty || $0.isDropped || $0.lead?.isEmpty == false
         }
     }
 
     /// The entries whose edit it would take back, if somebody has made that.
     package func entries(_ edit: Edit, in after: SegmentIndex) -> Set<Value> {
         guard edit != .removed else {
-            let arrivals = self.arrivals(in: after)
-            return arrivals.isEmpty ? [] : arrivals.subtracting(after.base.ids(of: self.key))
+            return after.members(of: self.successors, lackingIn: self.old)
         }
         guard edit == .excluded || self.isDropped || self.lead?.isEmpty == false else { return [] }
         return self.passed(edit, among: after.base.entries(edit.list, of: self.key), in: after)
@@ -93,32 +94,36 @@ package struct SegmentBypass: Hashable {
             }
             return open
         case .removed:
-            return self.arrivals(in: after).intersection(entries).filter {
-                !isPending || leaves($0)
-            }
+            return entries.filter { self.arrives($0, in: after) && (!isPending || leaves($0)) }
         case .excluded where !self.isStop:
-            let (field, arrivals) = (after[self.key]?.field ?? "", self.arrivals(in: after))
+            let field = after[self.key]?.field ?? ""
             let open = self.isDropped ? self.successors.filter { !after.isList($0, of: field) } : []
             return entries.filter { id in
-                arrivals.contains(id) && leaves(id)
+                self.arrives(id, in: after) && leaves(id)
                     || open.contains { !after.entries(.excluded, of: $0).contains(id) }
             }
         case .excluded: return []
         }
     }
 
-    /// The IDs that other segments bring into its role.
-    private func arrivals(in after: SegmentIndex) -> Set<Value> {
-        self.successors.reduce(into: []) { ids, other in
-            let own = self.new.contains(other) ? after.ids(of: other) : after.ids(joining: other)
-            ids.formUnion(own.subtracting(after.entries(.excluded, of: other)))
-        }
+    /// Those of some IDs that the flag has in other segments of its role, once it is dropped.
+    package func held(among ids: Set<Value>, in segments: SegmentIndex) -> Set<Value> {
+        guard self.isDropped, self.isStop || !self.isForAll else { return [] }
+        return ids.filter { id in self.others.keys.contains { segments.ids(of: $0).contains(id) } }
+    }
+
+    /// Whether another segment brings an ID into its role, where no other had it.
+    private func arrives(_ id: Value, in after: SegmentIndex) -> Bool {
+        self.successors.contains { after.lists(id, in: $0) }
+            && !self.old.contains { $0 != self.key && after.base.lists(id, in: $0) }
     }
 
     /// Whether another list takes its place, rather than that its users lose the flag or no longer need a list.
     private func isReplaced(in after: SegmentIndex) -> Bool {
         self.isDropped && !self.isForAll
             && (!self.new.isEmpty
-                || !self.arrivals(in: after).isDisjoint(with: after.base.ids(of: self.key)))
+                || self.successors.contains {
+                    !after.ids(joining: $0).isDisjoint(with: after.base.ids(of: self.key))
+                })
     }
 }

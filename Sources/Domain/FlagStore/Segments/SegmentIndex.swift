@@ -14,6 +14,7 @@ package final class SegmentIndex {
     private let changed: Set<String>
     private var sets: [List: [String: Set<Value>]] = [:]
     private var newIDs: [String: Set<Value>] = [:]
+    private var newMembers: [[Set<String>]: Set<Value>] = [:]
     private var count = 0
 
     package init(_ lookup: @escaping (String) -> Segment?) {
@@ -66,13 +67,30 @@ package final class SegmentIndex {
     }
 
     /// The included IDs of a whole segment.
-    func ids(of key: String) -> Set<Value> { self.entries(.included, of: key) }
+    package func ids(of key: String) -> Set<Value> { self.entries(.included, of: key) }
 
     /// Those that its base lacks.
     func ids(joining key: String) -> Set<Value> {
         guard self.isChanged(key) else { return [] }
         let ids = self.newIDs[key] ?? self.ids(of: key).subtracting(self.base.ids(of: key))
         self.newIDs[key] = ids
+        return ids
+    }
+
+    /// Whether a whole segment includes an ID, and does not exclude it.
+    func lists(_ id: Value, in key: String) -> Bool {
+        self.ids(of: key).contains(id) && !self.entries(.excluded, of: key).contains(id)
+    }
+
+    /// The IDs that some segments list, and that none of some segments of its base included.
+    func members(of keys: Set<String>, lackingIn old: Set<String>) -> Set<Value> {
+        guard !keys.isEmpty else { return [] }
+        if let known = self.newMembers[[keys, old]] { return known }
+        var ids = Set(
+            keys.flatMap { self.ids(of: $0).subtracting(self.entries(.excluded, of: $0)) }
+        )
+        for key in old where !ids.isEmpty { ids.subtract(self.base.ids(of: key)) }
+        self.newMembers[[keys, old]] = ids
         return ids
     }
 }

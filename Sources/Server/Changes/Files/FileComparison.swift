@@ -286,7 +286,7 @@ extension FilePlan {
             let command = set.state == .proposed ? "proposal reject" : "schedule cancel"
             // The files' changes of its other objects can stop it, and then say so.
             let mayStop = parts.contains { written.contains($0.object) }
-            return "change set \(set.id), from other files, still waits to change "
+            return "change set \(set.id), from earlier files, still waits to change "
                 + "\(object.kind.rawValue) \(object.subject), which these files leave as it is"
                 + (mayStop ? "" : "; to withdraw it: bandera \(command) \(set.id)")
         }

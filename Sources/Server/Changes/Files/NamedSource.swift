@@ -38,52 +38,61 @@ struct NamedSource: Sendable {
         }
         let store = context.store
         let time = try ScheduledTime(request.terms.at, of: owner, in: context)
-        let hasSameTime = { (set: ChangeSet) in
-            time?.mayRepeat(set, by: context.caller) ?? (set.at == nil)
-        }
         let sets = store.changeSets(of: owner).filter { $0.sourceName == request.sourceName }
         // A proposal that somebody took over was applied under another ID.
         let lastApplied = Dictionary(
             sets.filter { $0.state == .applied && $0.at == nil }.map { ($0.environments, $0.id) },
             uniquingKeysWith: max
         )
+        // An untimed proposal that files for a time replace.
+        var overtaken: Revision?
+        func hasSameTime(_ set: ChangeSet) -> Bool {
+            set.id == overtaken || time?.mayRepeat(set, by: context.caller) ?? (set.at == nil)
+        }
         // Files for a later time build on the schedules before it.
         let earlier = (time.map { store.schedules(of: owner, until: $0.time) } ?? [])
             .filter { !hasSameTime($0.set) }
         let anticipated = Set(earlier.map(\.set.id))
         self.name = request.sourceName
         self.owner = owner
-        var merge = SourceMerge(
-            plan,
-            records: SourceRecords(of: owner, in: store),
-            protected: protected,
-            anticipated: earlier
-        ) { id, hasValue in
-            guard let set = store.changeSet(id, of: owner)?.set else { return true }
-            // A set that was taken over or moved runs under the ID of the one that ended it.
-            return set.state == .applied || anticipated.contains(id)
-                || set.state == .cancelled && hasValue
-                    && sets.contains { $0.id > id && $0.createdAt == set.finishedAt }
-        } isOwed: { id, object, field in
-            guard let set = store.changeSet(id, of: owner)?.set else { return false }
-            // A rejected proposal is reviewed again, but a cancelled schedule must not return.
-            if set.at != nil, set.state != .cancelled, time != nil,
-                set.conflict?.isAboutOtherEdit == true
-            {
-                return true
+        let records = SourceRecords(of: owner, in: store)
+        func compared() -> SourceMerge {
+            SourceMerge(plan, records: records, protected: protected, anticipated: earlier) {
+                id,
+                hasValue in
+                guard let set = store.changeSet(id, of: owner)?.set else { return true }
+                // A set that was taken over or moved runs under the ID of the one that ended it.
+                return set.state == .applied || anticipated.contains(id)
+                    || set.state == .cancelled && hasValue
+                        && sets.contains { $0.id > id && $0.createdAt == set.finishedAt }
+            } isOwed: { id, object, field in
+                guard let set = store.changeSet(id, of: owner)?.set,
+                    set.conflict?.overrules(field, of: object) != true
+                else { return false }
+                guard let at = set.at else {
+                    // A rejected proposal is reviewed again.
+                    return id > lastApplied[set.environments] ?? .zero && hasSameTime(set)
+                }
+                // A cancelled schedule must not return, and one that has failed never at once or early.
+                let hasFailed = set.state == .failed || set.isWaiting && set.conflict != nil
+                let mayReturn = time != nil || request.terms.isProposal && at <= context.now
+                return set.isWaiting && hasSameTime(set) || hasFailed && mayReturn
             }
-            return (set.at == nil ? id > lastApplied[set.environments] ?? .zero : set.isWaiting)
-                && hasSameTime(set)
-                && set.conflict?.overrules(field, of: object) != true
         }
+        var merge = compared()
         // The jobs of several environments can share a name.
         let environments = Set((files.places + files.environments.map(\.id)).map(\.environment))
-        let replaced =
-            sets.first { set in
-                set.state == .proposed && hasSameTime(set)
-                    && environments.isSuperset(of: set.environments)
-                    && !(set.environments.isEmpty && files.tenants.isEmpty)
-            }?.id
+        let own = sets.filter { set in
+            set.isWaiting && environments.isSuperset(of: set.environments)
+                && !(set.environments.isEmpty && files.tenants.isEmpty)
+        }
+        var replaced = own.first { $0.state == .proposed && hasSameTime($0) }?.id
+        if time != nil, replaced == nil, let open = own.first(where: { $0.at == nil }),
+            merge.reverts(open.id) || merge.isRepetition && own.count == 1
+        {
+            (overtaken, replaced) = (open.id, open.id)
+            merge = compared()
+        }
         let schedules = store.schedules(of: owner).filter { stored in
             let set = stored.set
             return set.sourceName == request.sourceName && set.id != replaced
@@ -221,11 +230,6 @@ extension ApplyRequest {
 }
 
 extension ChangeConflict {
-    /// Whether it is the edit of a list or the end of another schedule, which is no decision against the set.
-    fileprivate var isAboutOtherEdit: Bool {
-        [ChangedObject.Kind.segment.rawValue, ChangeSet.kind].contains(self.kind)
-    }
-
     /// Whether somebody has rolled a flag back, or set this field of it, after the set was submitted.
     fileprivate func overrules(_ field: Flag.Field?, of object: ChangedObject) -> Bool {
         object == ChangedObject(.flag, self.subject, in: self.environment)

@@ -16,11 +16,7 @@ struct ProtectedChanges: Sendable {
     private var searches: [ChangedObject: FieldSearch] = [:]
     /// By the segment that is stored.
     private var segments: [ChangedObject: SegmentStopSearch] = [:]
-    /// For the entries that stay in a segment or out of it, and that a flag would pass.
-    private var passed: [ChangedObject: SegmentStopSearch] = [:]
-    /// The same in the earlier life of a segment that the files create: they may only have copied those edits.
-    private var revived: [ChangedObject: SegmentStopSearch] = [:]
-    private var lists = ScheduledLists()
+    private var bypasses = BypassSearches()
 
     /// Compares differences with the schedules that run later than the request.
     ///
@@ -90,7 +86,13 @@ struct ProtectedChanges: Sendable {
         }
         guard !self.searches.isEmpty else { return }
         let time = try ScheduledTime(request.terms.at, of: owner, in: context)?.time
-        self.searchPassages(of: readable, except: removed, for: request, at: time)
+        self.bypasses = BypassSearches(
+            among: readable,
+            of: owner,
+            for: request,
+            at: time,
+            in: context
+        )
         var outlook = Outlook(context.shared)
         let lists = Set(self.searches.keys.map { SegmentDefinition.shownKey(of: $0.subject) })
         for stored in context.store.schedules(of: owner) {
@@ -110,50 +112,6 @@ struct ProtectedChanges: Sendable {
                         of: stored.set.id
                     )
                 }
-            }
-        }
-    }
-
-    /// Prepares the search for the edits of segments that flags would no longer heed.
-    ///
-    /// - Parameter removed: the objects whose entries `segments` has already.
-    private mutating func searchPassages(
-        of differences: [ObjectChange],
-        except removed: Set<ChangedObject>,
-        for request: ApplyRequest,
-        at time: Timestamp?
-    ) {
-        let store = self.context.store
-        let passages = BypassedStops(by: differences, of: self.owner, in: store).passages
-        let (owner, hasSource) = (self.owner, !self.source.isEmpty)
-        lazy var records = SourceRecords(of: owner, in: store)
-        var sent: [ChangedObject: SentElements?] = [:]
-        func isSent(_ id: Value, _ segment: ChangedObject) -> Bool {
-            let elements = sent[segment] ?? records.elements(of: segment)
-            sent[segment] = .some(elements)
-            return elements?.contains(id, in: ObjectFields.included) == true
-        }
-        self.lists = ScheduledLists(passedBy: passages, of: owner, at: time, in: store) {
-            !hasSource || isSent($0, $1)
-        }
-        for passage in passages {
-            let segment = passage.segment
-            let mustStay = passage.change.keepsStops(for: request, by: self.context.caller)
-            for edit in SegmentBypass.Edit.allCases {
-                // Only a source keeps the edits that are no "off".
-                let isStop = edit == .excluded || passage.bypass.isStop && edit != .removed
-                guard isStop || hasSource else { continue }
-                var entries = passage.entries(edit)
-                if edit.list == .included { entries.subtract(self.lists.decided[segment] ?? []) }
-                for earlier in passage.created where !entries.isEmpty {
-                    self.revived[earlier, default: .init(in: earlier, mustStay: mustStay)]
-                        .add(edit, of: entries)
-                }
-                if isStop, removed.contains(segment) { continue }
-                // Each new ID of another list would need the whole history.
-                if edit == .removed { entries = entries.filter { isSent($0, segment) } }
-                self.passed[segment, default: .init(in: segment, mustStay: mustStay)]
-                    .add(edit, of: entries)
             }
         }
     }
@@ -216,9 +174,11 @@ struct ProtectedChanges: Sendable {
             causes,
             stops: searches.compactMapValues(\.stops),
             segments: segments,
-            passed: try Array(self.stops(self.passed, reading: ledger, leaving: sent).values)
-                + self.stops(self.revived, reading: ledger, leaving: nil).values,
-            lists: self.lists.edits,
+            passed: try Array(
+                self.stops(self.bypasses.passed, reading: ledger, leaving: sent).values
+            )
+                + self.stops(self.bypasses.unseen, reading: ledger, leaving: nil).values,
+            lists: self.bypasses.lists.edits,
             scheduled: searches.mapValues(\.scheduled)
         )
     }
@@ -323,7 +283,7 @@ extension FlagStore {
 
 extension ObjectChange {
     /// Whether the stops of a row of history stay against it: no file made them, and its export lacks them.
-    fileprivate func keepsStops(
+    func keepsStops(
         for request: ApplyRequest,
         by caller: Caller
     ) -> @Sendable (ObjectRow) -> Bool {

@@ -34,9 +34,27 @@ struct BypassedStops {
             }
         }
 
-        /// Those of the IDs that are yet to be removed which the files move to another list.
-        func moved(among ids: Set<Value>) -> Set<Value> {
-            self.bypass.passed(.removed, among: ids, in: self.after, isPending: true)
+        /// Those of the IDs that a schedule will edit which the flag would not follow.
+        func passed(
+            _ edit: SegmentBypass.Edit,
+            among ids: Set<Value>,
+            isPending: Bool = false
+        )
+            -> Set<Value>
+        {
+            self.bypass.passed(edit, among: ids, in: self.after, isPending: isPending)
+                .union(edit == .removed ? self.bypass.held(among: ids, in: self.after) : [])
+        }
+
+        /// Those of some IDs that its successors have already, which drift can keep whatever the files say.
+        func stored(among ids: Set<Value>) -> Set<Value> {
+            self.bypass.held(among: ids, in: self.after.base)
+        }
+
+        /// All such IDs that it lacks.
+        var copies: Set<Value> {
+            guard self.bypass.isDropped else { return [] }
+            return self.stored(among: self.bypass.entries(.removed, in: self.after.base))
         }
     }
 
@@ -108,8 +126,7 @@ struct BypassedStops {
                     }
                 }
                 for ids in scheduled[passage.segment] ?? [] {
-                    let entries = ids.entries[edit] ?? []
-                    let passed = passage.bypass.passed(edit, among: entries, in: passage.after)
+                    let passed = passage.passed(edit, among: ids.entries[edit] ?? [])
                     if let failure = passage.failure(edit, of: passed, by: ids.set) {
                         return failure
                     }
@@ -135,7 +152,10 @@ extension BypassedStops.Passage {
             case .added, .addedRule: ("put in", "copy it into", "take it out of")
             }
         let state = self.bypass.isStop == [.added, .addedRule].contains(edit) ? "off" : "on"
-        let advice = self.reordering(edit) ?? "\(keeping) the segment that the files use"
+        let attribute = self.after.base[self.bypass.key]?.attribute ?? ""
+        let option = attribute.isEmpty || edit != .added ? "" : " --attribute \(attribute)"
+        let command = edit == .added ? ", there or with 'segment add KEY\(option)'" : ""
+        let advice = self.reordering(edit) ?? "\(keeping) the segment that the files use\(command)"
         return .conflict(
             "\(self.opening(edit)) no longer be \(state) for \(ids), which somebody has \(made) segment \(origin)",
             next: "to keep that, \(advice); to end it, \(ending) segment \(self.bypass.key) first, "

@@ -44,9 +44,9 @@ struct ScheduledLists: Sendable {
             let (added, removed) = (IDSet(patch.added).values, IDSet(patch.removed).values)
             let open = removed.subtracting(later)
             let moved = passages.flatMap { passage in
-                passage.moved(among: open).filter {
+                passage.passed(.removed, among: open, isPending: true).filter {
                     passage.bypass.isDropped || wasStated($0, object)
-                }
+                }.union(passage.stored(among: open))
             }
             self.edits[object, default: []].insert(
                 ScheduledIDs(

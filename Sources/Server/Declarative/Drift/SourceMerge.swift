@@ -115,6 +115,20 @@ package struct SourceMerge: Sendable {
         )
     }
 
+    /// Whether the files are those that the source has sent last, and write nothing.
+    package var isRepetition: Bool { self.edited.isEmpty && self.written.isEmpty }
+
+    /// Whether the files take back a value that the source has sent in a change set.
+    package func reverts(_ set: Revision) -> Bool {
+        self.sent.contains { name, new in
+            guard let old = self.own(name) else { return false }
+            return old.sets.contains { key, id in
+                id == set && new.record.hashes[key] != old.hashes[key]
+                    && new.record.hashes[key] == old.earlier[key]
+            }
+        }
+    }
+
     /// The number of the organization's records afterwards.
     package var recordCount: Int {
         Set(self.stored.keys).union(self.sent.keys).subtracting(self.obsolete).reduce(0) {

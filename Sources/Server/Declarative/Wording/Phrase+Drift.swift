@@ -26,8 +26,10 @@ extension Phrase {
         es: "{0}, lo que vuelve a encender lo que apagó la revisión {1}"
     )
     static let setHasNotRun = Phrase(
-        en: "the files sent {0} in change set {1}, which has not run",
-        es: "los archivos enviaron {0} en el conjunto de cambios {1}, que no se ejecutó"
+        en:
+            "the files sent {0} in change set {1}, which has not run; if it has failed, send them again with --at",
+        es:
+            "los archivos enviaron {0} en el conjunto de cambios {1}, que no se ejecutó; si falló, envíalos otra vez con --at"
     )
     static let driftOfRollback = Phrase(
         en:
