@@ -1,6 +1,6 @@
 package import Flags
 
-/// The IDs in a file: one on each line, one line of them, a column of a table, or a JSON list.
+/// The IDs in a file: one on each line, one line of them, a column of a table, a JSON list, or a segment.
 package struct IDList: Equatable, Sendable {
     /// In the order of the file, with repetitions.
     package private(set) var ids: [String] = []
@@ -73,7 +73,7 @@ package struct IDList: Equatable, Sendable {
         if let first = source.text.first(where: { $0 > 0x20 }), "[{".utf8.contains(first),
             let document = try? JSONReader.value(source.text)
         {
-            try self.read(document)
+            try self.read(document, of: attribute)
             isJSON = true
         } else {
             let rows = try Self.rows(of: Self.withoutBrackets(source.text), names)
@@ -128,7 +128,16 @@ package struct IDList: Equatable, Sendable {
         return Array(text[..<first] + text[(first + 1)..<last])
     }
 
-    private mutating func read(_ document: Value) throws(SheetProblem) {
+    private mutating func read(_ document: Value, of attribute: String) throws(SheetProblem) {
+        if case .string(let key) = document["key"], let included = document["included"].arrayItems {
+            if case .string(let name) = document["attribute"] { self.heading = name }
+            let fields = [self.heading, attribute].map { $0.isEmpty ? Flag.targetingKeyName : $0 }
+            guard fields[0] == fields[1] else {
+                throw SheetProblem(.segmentOfAttribute(key.prefix(64), fields[0].prefix(64)))
+            }
+            let excluded = Set(document["excluded"].arrayItems ?? [])
+            return try self.read(.array(included.filter { !excluded.contains($0) }), of: attribute)
+        }
         let isWrapped = document.fields.count == 1
         guard let items = (isWrapped ? document["ids"] : document).arrayItems else {
             throw SheetProblem(.idsAsJSON)

@@ -32,6 +32,7 @@ struct IDListTests {
         "ana\nluis", "\u{FEFF}ana\r\n\r\n luis \r\n", "ana, luis", "ana;luis\n", "ID\nana\nluis",
         "Name,User ID\nAna,ana\nLuis,luis", "Beta testers\n\nplan;id\nFREE;ana\n;\nPRO;luis",
         "email\tid\na@acme.com\tana\nl@acme.com\tluis", #"["ana", "luis"]"#,
+        #"{"key": "beta", "included": ["ana", "eva", "luis"], "excluded": ["eva"]}"#,
         #"{"ids": ["ana", "luis"]}"#, "'ana',\n'luis'", "('ana', 'luis')", "['ana', 'luis']\n",
         "“ana”\n“luis”", "# beta, first wave\nana\n# later\nluis", "# id,plan\nana,A\nluis,B",
         "ana  # left\nluis", "```\nana\nluis\n```", "-- pilots\nana\nNULL\nluis",

@@ -42,6 +42,54 @@ struct PromotionTests {
         #expect(try admin.run("flag get pay")["archived"] == false)
     }
 
+    /// Promotes a flag with a blocklist, and then changes its rules in staging.
+    private func blocklist(then rules: String) throws -> User {
+        let admin = try Acme.startWithStaging()
+        for (index, rules) in ["'stop: segment blocked -> off'", rules].enumerated() {
+            let file = """
+                segments: [{key: blocked, included: [bob]}, {key: fraud, included: [bob]}]
+                flags: [{key: pay, enabled: true, status: active, rollout_percentage: 100, rules: [\(rules)]}]
+                """
+            try admin.command("apply -f - -e acme/staging", input: file)
+            if index == 0 { try admin.run("\(self.promote) --include rollout,enabled,status") }
+        }
+        return admin
+    }
+
+    @Test(
+        arguments: [
+            "", "'stop: segment fraud -> off'",
+            "'staff: user in ana -> on', 'stop: segment blocked -> off'",
+        ],
+        [false, true]
+    )
+    func aBlockInTheTargetOutlastsAPromotion(rules: String, isWaiting: Bool) throws {
+        let admin = try self.blocklist(then: rules)
+        if isWaiting { try admin.run("\(self.promote) --at 1h") }
+        try admin.run("segment add blocked ana")
+        admin.cluster.skip(.seconds(3_601))
+        #expect(try admin.refusal(self.promote).contains(#"no longer be off for "ana","#))
+        #expect(try admin.run("evaluate pay --user ana")["value"] == false)
+        try admin.run("\(self.promote) --include rules")
+        #expect(try admin.run("evaluate pay --user ana")["value"] == true)
+    }
+
+    @Test(arguments: ["acme/staging", "acme/production"])
+    func aRenamedBlocklistIsPromotedOnceItHasAllIDs(place: String) throws {
+        let admin = try self.blocklist(then: "'stop: segment fraud -> off'")
+        try admin.run("segment add blocked ana")
+        try admin.run("segment add fraud ana -e \(place)")
+        if place == "acme/production" {
+            #expect(try admin.refusal(self.promote).contains(#"no longer be off for "bob","#))
+            let list = try admin.output("segment get blocked -o json")
+            try admin.command("segment add fraud -f -", input: list)
+        }
+        try admin.run(self.promote)
+        for user in ["ana", "bob"] {
+            #expect(try admin.run("evaluate pay --user \(user)")["value"] == false)
+        }
+    }
+
     @Test func aSegmentIsReplacedOnlyOnRequest() throws {
         let admin = try Acme.startWithStaging()
         try admin.run("segment put beta --include ana -e acme/staging")

@@ -80,7 +80,7 @@ extension FlagStore {
                 let claims = merges ? waiting[id]?.joined : waiting[id]
             else { return nil }
             let set = stored.set
-            if set.source == ChangeSet.fileSource,
+            if [ChangeSet.fileSource, ChangeSet.promotionSource].contains(set.source),
                 let conflict = lists.conflict(of: stored, claims, &merge)
             {
                 return (id, conflict)

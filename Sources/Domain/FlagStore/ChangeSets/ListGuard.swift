@@ -1,7 +1,7 @@
 internal import BanderaReleases
 internal import Flags
 
-/// The IDs that people edit with one change, which stop the waiting files after which a flag would no longer heed them.
+/// The IDs that people edit with one change, which stop the waiting files and promotions after which a flag would no longer heed them.
 struct ListGuard {
     private let store: FlagStore
     private let changes: [ChangedObject: [Alteration]]
@@ -12,7 +12,7 @@ struct ListGuard {
         (self.store, self.changes) = (store, changes.filter { $0.key.kind == .segment })
     }
 
-    /// The conflict of a set of files with them.
+    /// The conflict of a waiting set with them.
     mutating func conflict(
         of stored: StoredChangeSet,
         _ claims: Claims,

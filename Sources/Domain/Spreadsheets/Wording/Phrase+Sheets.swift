@@ -246,6 +246,10 @@ extension Phrase {
         es: "'{0}' es parte de un registro, no un ID: exporta el resultado como tabla o como CSV"
     )
     static let noIDs = Phrase(en: "the file has no IDs", es: "el archivo no tiene ningún ID")
+    static let segmentOfAttribute = Phrase(
+        en: "segment {0} lists values of {1}: copy them into a segment with that attribute",
+        es: "el segmento {0} contiene valores de {1}: cópialos a un segmento con ese atributo"
+    )
     static let idsAsJSON = Phrase(
         en:
             "JSON must be a list of strings or whole numbers, or an object with such a list as 'ids'",

@@ -29,6 +29,7 @@ extension PromoteRequest: ChangeSetRequest {
         guard self.from != self.to else { throw .invalid(.sameEnvironment(promotion.source)) }
         guard !self.flags.isEmpty else { throw .invalid(.nothingToPromote) }
         for key in self.flags { try promotion.addFlag(FlagKey(key)) }
+        try promotion.checkBlocklists()
         promotion.summarize(isLater: self.terms.isLater)
         return promotion.draft
     }

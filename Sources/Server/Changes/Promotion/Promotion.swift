@@ -24,8 +24,8 @@ struct Promotion {
     let replacesSegments: Bool
     var draft = ChangeDraft([], source: ChangeSet.promotionSource)
     var visited: Set<ChangedObject> = []
-    /// The last flag that it changes, as it is and as it will be.
-    var changed: (flag: Flag, wanted: Flag)?
+    /// The flags that it changes, as they are and as they will be.
+    var changed: [(flag: Flag, wanted: Flag)] = []
 
     mutating func addFlag(_ key: FlagKey) throws(Status) {
         guard self.visited.insert(ChangedObject(.flag, key.rawValue)).inserted else { return }
@@ -59,7 +59,7 @@ struct Promotion {
         if original.bucketBy != present.bucketBy, !self.kept.contains(.bucketBy) {
             self.draft.warnings.append(.bucketingStays(key, self.target))
         }
-        self.changed = (present, present.with(wanted))
+        self.changed.append((present, present.with(wanted)))
         self.draft.writes += try wanted.writes(
             from: present.definition,
             at: present.revision,
@@ -69,7 +69,7 @@ struct Promotion {
 
     /// Gives the draft a sentence in place of its fields, if all that it changes is who gets one flag.
     mutating func summarize(isLater: Bool) {
-        guard let (flag, wanted) = self.changed,
+        guard let (flag, wanted) = self.changed.last,
             let view = self.context.store.view(of: self.target),
             Set(self.draft.writes.map(\.part.object)).count == 1,
             wanted.definition.changes(since: flag.definition).isSubset(

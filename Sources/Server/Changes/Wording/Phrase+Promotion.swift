@@ -82,6 +82,12 @@ extension Phrase {
         en: "{0}, but not for {1}",
         es: "{0}, pero no para {1}"
     )
+    static let promotionPassesBlock = Phrase(
+        en:
+            "flag {0} in {1} would no longer be off for {2}, from segment {3}: to keep that, add them to the blocklist of the promoted flag in both environments, and name them nowhere ahead of it; to end it, take them out of segment {3} first, or include the rules",
+        es:
+            "el flag {0} en {1} dejaría de estar apagado para {2}, del segmento {3}: para evitarlo, agrégalos a la lista de bloqueo del flag promovido en ambos entornos y no los nombres antes de ella; para permitirlo, quítalos antes del segmento {3}, o incluye las reglas («rules»)"
+    )
     static let overrideEndsExceptions = Phrase(
         en:
             "flag {0} is off in {1} for {2}, and the override for {3} would end that: leave the overrides out, or include the targets and rules too",
