@@ -116,7 +116,8 @@ extension CommandFailure {
         case .notFound where error.status?.cause == .unknownEnvironment:
             self.init(.failed, sentence, next: "'bandera environment list' lists the environments")
         case .notFound:
-            self.init(.failed, sentence, next: Texts.nextNotFound)
+            let command = CommandPath(leading: Invocation.current.suggestions.arguments)
+            self.init(.failed, sentence, next: Texts.nextNotFound(after: command.names.first))
         case .invalidConfiguration:
             self.init(.usage, sentence)
         // Nodes store these texts, so they cannot name the way back themselves.

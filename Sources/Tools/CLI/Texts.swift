@@ -83,8 +83,15 @@ extension Texts {
     static let nextNoLeader =
         "a leader needs a majority of the nodes: 'bandera cluster status' shows which are missing; "
         + "if this region is cut off, run the command in another one"
-    static let nextNotFound =
-        "check the name and the environment; 'list' shows what exists, as in 'bandera flag list'; "
-        + "each environment has its own flags, and 'flag promote' copies one"
     static let nextNodeNotFound = "'bandera cluster status' lists the nodes and their IDs"
+
+    /// - Parameter group: the first word of the command.
+    static func nextNotFound(after group: String?) -> String {
+        if let group, ["segment", "schedule", "proposal"].contains(group) {
+            return "check the name and the environment; 'bandera \(group) list' shows what exists"
+        }
+        return
+            "check the name and the environment; 'list' shows what exists, as in 'bandera flag list'; "
+            + "each environment has its own flags, and 'flag promote' copies one"
+    }
 }

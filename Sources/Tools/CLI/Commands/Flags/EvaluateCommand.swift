@@ -161,7 +161,7 @@ struct EvaluateCommand: AsyncParsableCommand {
             case (.flagNotFound, false) where isArchived:
                 "the flag is archived, so applications use the default in their code; "
                     + "'bandera flag unarchive \(key)' brings it back"
-            case (.flagNotFound, false): Texts.nextNotFound
+            case (.flagNotFound, false): Texts.nextNotFound(after: "flag")
             default: ""
             }
         throw CommandFailure(
