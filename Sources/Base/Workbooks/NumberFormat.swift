@@ -3,8 +3,8 @@ internal import BanderaValues
 /// The way in which a cell shows its number, as far as that changes the meaning.
 enum NumberFormat: Equatable {
     case plain
-    /// Digits between fixed texts, as for `00123`, `C-0012` or `12-345`; `nil` stands for a digit.
-    case code([Character?])
+    /// Digits between fixed texts, as for `00123`, `C-0012` or `12-345`; `nil` stands for a digit, and `zeros` is their least number.
+    case code([Character?], zeros: Int)
     /// A fixed text before the text of the cell.
     case prefixed(String)
     /// A fraction with zeros at its end, as for the version `2.10`.
@@ -23,9 +23,11 @@ enum NumberFormat: Equatable {
             self = .decimals(min(code.count - 2, 15))
             return
         }
-        if let places = Self.places(in: code) {
+        if let (places, zeros) = Self.places(in: code) {
             let prefix = String(places.compactMap(\.self))
-            self = code.hasSuffix("@") && !code.contains(";") ? .prefixed(prefix) : .code(places)
+            self =
+                code.hasSuffix("@") && !code.contains(";")
+                ? .prefixed(prefix) : .code(places, zeros: zeros)
             return
         }
         var (end, isEscaped): (Character?, Bool) = (nil, false)
@@ -64,30 +66,33 @@ enum NumberFormat: Equatable {
             }
             return text + String(repeating: "0", count: max(0, count + 1 - text[point...].count))
         }
-        guard case .code(let places) = self, whole >= 0 else { return String(whole) }
-        var digits = String(whole)[...]
+        guard case .code(let places, let zeros) = self, whole >= 0 else { return String(whole) }
+        let text = String(whole)
+        var digits = Substring(String(repeating: "0", count: max(0, zeros - text.count)) + text)
         let first = places.firstIndex(of: nil)
         let reversed = places.indices.reversed().map { index in
             if let literal = places[index] { return String(literal) }
             // The first place takes the digits that have no other.
             if index == first, !digits.isEmpty { return String(digits) }
-            return String(digits.popLast() ?? "0")
+            return digits.popLast().map(String.init) ?? ""
         }
         return reversed.reversed().joined()
     }
 
     /// The places of a pattern that shows a code; `nil` for an amount, whose sign or unit is no part of it.
-    private static func places(in pattern: String) -> [Character?]? {
+    private static func places(in pattern: String) -> ([Character?], zeros: Int)? {
         guard pattern.count <= 64 else { return nil }
         var rest = pattern[...]
-        var places: [Character?] = []
+        var (places, zeros): ([Character?], Int) = ([], 0)
         while let letter = rest.popFirst() {
             switch letter {
             case ";": rest = ""
             // A locale or a color; a currency has its sign after the dollar.
             case "[" where !rest.hasPrefix("$") || rest.hasPrefix("$-"):
                 rest = rest.drop { $0 != "]" }.dropFirst()
-            case "0", "#", "@": places.append(nil)
+            case "0", "#", "@":
+                places.append(nil)
+                if letter == "0" { zeros += 1 }
             case "G" where rest.hasPrefix("eneral"):
                 rest.removeFirst("eneral".count)
                 places.append(nil)
@@ -95,7 +100,7 @@ enum NumberFormat: Equatable {
                 places += rest.prefix { $0 != "\"" }.map(Optional.some)
                 rest = rest.drop { $0 != "\"" }.dropFirst()
             case "\\": places += rest.popFirst().map { [$0] } ?? []
-            case "-", " ", "(", ")": places.append(letter)
+            case "-", " ", "(", ")", "+": places.append(letter)
             // Room for a character, or a fill.
             case "_", "*": rest = rest.dropFirst()
             default: return nil
@@ -104,12 +109,16 @@ enum NumberFormat: Equatable {
         while places.last == " " { places.removeLast() }
         places = Array(places.drop { $0 == " " })
         // Between fixed digits, more signs cannot be those of an amount.
-        let signs = places.count { $0 == nil } > 1 ? "-_/# .()" : "-_/#"
-        let isCode = places.compactMap(\.self).allSatisfy {
+        let signs = zeros > 1 && zeros == places.count(where: { $0 == nil }) ? "-_/# .()" : "-_/#"
+        // An amount has another form for negative numbers; a telephone number has none.
+        let start = places.first == "+" && !pattern.contains(";") ? 1 : 0
+        let isCode = places.dropFirst(start).compactMap(\.self).allSatisfy {
             $0.isLetter || $0.isNumber || signs.contains($0)
         }
-        let isPadded = !pattern.contains("#") || places.count { $0 == nil } == 1
-        return isCode && isPadded && places.last == .some(nil) ? places : nil
+        guard isCode, let last = places.lastIndex(of: nil) else { return nil }
+        // A unit follows its number without a hyphen.
+        let suffix = places[(last + 1)...]
+        return suffix.isEmpty || suffix.count > 1 && suffix.first == "-" ? (places, zeros) : nil
     }
 
     /// The 15 digits that a spreadsheet shows, without the noise of binary fractions.

@@ -54,11 +54,19 @@ package enum SheetValue {
         if id.hasSuffix(">"), let start = id.lastIndex(of: "<"), id[start...].contains("@") {
             id = String(id[start...].dropFirst().dropLast())
         }
-        let isAddress = id.utf8.count { $0 == UInt8(ascii: ".") } == 3
-        guard !self.isScientific(id), isExact || isAddress || !self.isFormattedNumber(id) else {
+        guard isExact ? !self.isScientific(id) : !self.isChangedNumber(id) else {
             throw SheetProblem(.idFormatted(id))
         }
         return id
+    }
+
+    /// Whether an ID is a number as a spreadsheet writes it, such as `1,001`, `1001.0` or `1E+05`.
+    package static func isChangedNumber(_ id: String) -> Bool {
+        guard id.utf8.allSatisfy("0123456789.,+-eE".utf8.contains), Int(id) == nil else {
+            return false
+        }
+        let isAddress = id.utf8.count { $0 == UInt8(ascii: ".") } == 3
+        return self.isScientific(id) || !isAddress && self.isFormattedNumber(id)
     }
 
     /// Whether a text is rather a note, markup, a frame, several IDs, or a mark for a missing value.
@@ -70,7 +78,7 @@ package enum SheetValue {
             scalars.first.map { "<(•-".unicodeScalars.contains($0) } == true && Double(text) == nil
         return isMarked || ["NaN", "None", "null", "undefined", "N/A", "ID", "id"].contains(text)
             || text.hasSuffix("...") || text.hasSuffix("…")
-            || text.hasPrefix("{") != text.hasSuffix("}")
+            || text.hasPrefix("{") != text.hasSuffix("}") || text.hasPrefix("{\"")
             || !text.contains { $0.isLetter || $0.isNumber }
             || scalars.contains { !$0.isASCII && $0.properties.generalCategory == .format }
             || !allowsWords

@@ -111,3 +111,13 @@ def test_a_file_becomes_a_segment_of_its_name(tenant, reader):
     expect(ana.review).to_contain_text("the new segment campana_2027 will have 2 IDs")
     ana.confirm()
     ana.page.wait_for_url("**/segments/campana_2027*")
+
+
+def test_a_file_waits_for_its_action(tenant, reader):
+    tenant.operator.change("PUT", f"{tenant.environment}/segments/beta", {"included": ["old"]})
+    ana = reader(tenant.name).open("segments/beta")
+    ana.page.locator("[commandfor=list][command=show-modal]").first.click()
+    ana.page.locator("#list [type=file]").set_input_files({"name": "new.csv", "mimeType": "text/csv", "buffer": b"id\nana\n"})
+    ana.page.locator("#list [name=mode]").select_option("only")
+    ana.page.locator("#list .go").click()
+    expect(ana.review).to_contain_text("1 removed")

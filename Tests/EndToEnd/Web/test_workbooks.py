@@ -69,6 +69,7 @@ def test_a_code_keeps_the_text_of_its_format(organization):
     shown = {'"C-"0000': "C-1234", r"00\-000": "01-234", '"U"General': "U1234", "#,##0": "1234", '0" kg"': "1234", '"$"0': "1234"}
     shown |= {"[$-409]00000": "01234", "00000;-00000": "01234", '"u-"@': "u-1234", "[$€-407]0": "1234"}
     shown |= {"000 000": "001 234", "00000_)": "01234", '"USD "0': "1234", "# ##0": "1234"}
+    shown |= {'"C-"######': "C-1234", '0"-A"': "1234-A", '"+"0': "+1234", "##-##": "12-34", "+0;-0": "1234"}
     for pattern, text in shown.items():
         book, key = workbook(["ID"], [1234]), new_name()
         book.active["A2"].number_format = pattern

@@ -72,6 +72,31 @@ struct EditSegmentTests {
         #expect(try self.included() == ["eva", "ida"])
     }
 
+    @Test(arguments: ["999\n1,001\n1,002", "1001.0\n1002.0", "7\n1.23457E+11"])
+    func aPastedColumnIsReadLikeAFile(text: String) throws {
+        let page = try self.admin.visitor().visit(
+            "\(Visitor.home)/do/segment-list",
+            ["key": "pasted", "ids": text]
+        )
+        #expect(page.text.contains("is a number that the spreadsheet formatted"))
+    }
+
+    @Test(arguments: ["segment add typed", "flag on pay --user"])
+    func aTypedIDThatLooksLikeAChangedNumberIsNamed(command: String) throws {
+        try self.admin.run("flag create pay")
+        #expect(try self.admin.command("\(command) 1001.0").error.contains(#"check "1001.0""#))
+        #expect(try !self.admin.command("\(command) 1002").error.contains("spreadsheet"))
+    }
+
+    @Test func aFileWithoutLineBreaksReplacesNoList() throws {
+        try self.admin.run("segment add joined user-1 user-2")
+        let outcome = try self.admin.outcome(
+            "segment add joined -f - --only",
+            input: "iduser-1user-2"
+        )
+        #expect(outcome.status != 0 && outcome.error.contains("--data-binary"))
+    }
+
     @Test func addressesInAListOfUsersGetAWarning() throws {
         #expect(try self.admin.outcome("segment add a a@b.c").error.contains("--attribute email"))
         #expect(try self.admin.outcome("segment add b a@b.c --attribute email").error.isEmpty)

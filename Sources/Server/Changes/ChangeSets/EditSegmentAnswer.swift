@@ -52,6 +52,12 @@ extension EditSegmentRequest: ChangeSetRequest {
         )
         .filter { seen.insert($0) }
         let made = self.patch(of: ids, in: place, for: segment)
+        // As `curl -d @FILE` sends a list.
+        if list != nil, ids.count == 1, !self.file.contains(UInt8(ascii: "\n")),
+            made.removed.count(where: { $0.count > 3 && ids[0].contains($0) }) > 1
+        {
+            throw .invalid(.idsAreJoined)
+        }
         var draft = ChangeDraft([], source: ChangeSet.listSource)
         do throws(FlagsError) {
             draft.writes = try made.changes(lookup).map(WriteRequest.init)

@@ -208,6 +208,7 @@ extension ChangePlan {
         self.warn(
             ListWarnings.all(about: self.effects, source: self.source, from: before, to: after)
         )
+        self.warn(self.effects.numberWarnings(since: before))
         if self.source == FilePlan.source { self.checkNewStops(leaving: after) }
         if asked.count == 1 { self.checkRestore(asked[0].command) }
         self.checkWaitingChanges(

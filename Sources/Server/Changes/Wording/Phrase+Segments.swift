@@ -24,6 +24,15 @@ extension Phrase {
         en: "the key {0} is reserved for storing segment {1}: edit that segment",
         es: "la clave {0} está reservada para guardar el segmento {1}: edita ese segmento"
     )
+    static let idsAreJoined = Phrase(
+        en: "the file has lost the line breaks between its IDs: with curl, use --data-binary",
+        es: "el archivo perdió los saltos de línea entre sus ID: con curl, usa --data-binary"
+    )
+    static let idsLookFormatted = Phrase(
+        en: "check {0}: a spreadsheet writes numbers like this, and an ID must match exactly",
+        es:
+            "revisa {0}: así da formato a los números una hoja de cálculo, y un ID debe coincidir exactamente"
+    )
     static let nameSomeIDs = Phrase(
         en: "no IDs were given: name some, or a file",
         es: "no se indicó ningún ID: escribe algunos o elige un archivo"

@@ -4,6 +4,7 @@ internal import Changes
 internal import FlagStore
 internal import Flags
 internal import Markup
+internal import Spreadsheets
 internal import Views
 
 /// Creates or changes a segment.
@@ -108,12 +109,13 @@ struct SegmentListAction: PanelAction {
             writes: [],
             destination: { _ in self.link(.segments, key) }
         )
+        let column = form.file("file").isEmpty ? Self.pastedColumn(in: form) : nil
         change.request = EditSegmentRequest(
             organization: self.environment.organization,
             environment: self.environment.environment,
             key: key,
-            ids: self.entries(of: "ids", in: form),
-            file: form.file("file"),
+            ids: column == nil ? self.entries(of: "ids", in: form) : [],
+            file: column ?? form.file("file"),
             column: form["column"],
             attribute: form["attribute"],
             isRemoval: form["mode"] == "remove",
@@ -121,6 +123,17 @@ struct SegmentListAction: PanelAction {
             terms: ChangeTerms(isDryRun: true)
         )
         return change
+    }
+
+    /// The IDs as a file, if they are lines of a table, which then get the checks of one.
+    private static func pastedColumn(in form: PanelForm) -> [UInt8]? {
+        let lines = form["ids"].split(separator: "\n", omittingEmptySubsequences: false).map {
+            SheetValue.isChangedNumber(String($0)) ? "\"\($0)\"" : String($0)
+        }
+        let hasLists = lines.contains {
+            $0.contains(",") && !$0.hasPrefix("\"") && !$0.contains("\t")
+        }
+        return lines.count > 1 && !hasLists ? Array(lines.joined(separator: "\n").utf8) : nil
     }
 }
 

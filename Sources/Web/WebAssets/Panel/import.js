@@ -10,7 +10,8 @@ function preview({ form, files }) {
   const key = $('[name=key][required]', form)
   const name = files[0]?.name.replace(/\.\w+$/, '') ?? ''
   if (key instanceof HTMLInputElement && !key.value) key.value = name.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase().replace(/[^a-z0-9]+/g, '_').replace(/^_|_$/g, '')
-  form.requestSubmit()
+  // The action comes after the file.
+  if (!$('[name=mode]', form)) form.requestSubmit()
 }
 
 on('change', '.drop input', preview)
