@@ -126,6 +126,32 @@ struct LongListTests {
         #expect(try self.included().isEmpty)
     }
 
+    @Test(arguments: Self.sizes) func anOutdatedReadIsRefused(size: Int) throws {
+        try self.apply(Self.ids(size))
+        let path = "\(Acme.production)/segments/beta"
+        let read = try self.admin.get(path)
+        try self.admin.run("segment add beta zoe")
+        let statuses = try [read, try self.admin.get(path)].map {
+            let (body, tag) = ($0.merging(["excluded": ["zoe"]]), "\($0["revision"])")
+            return try self.admin.request("PUT", path, body, headers: ["if-match": tag]).status
+        }
+        #expect(statuses == [412, 200])
+    }
+
+    @Test(arguments: Self.sizes) func aReadUnderAnotherKeyIsACopy(size: Int) throws {
+        try self.apply(Self.ids(size))
+        let path = "\(Acme.production)/segments"
+        try self.admin.send(
+            "PUT",
+            "\(path)/copy",
+            try self.admin.get("\(path)/beta").merging(["key": "copy"])
+        )
+        try self.admin.run("segment remove beta u1")
+        let copy = try self.admin.run("segment get copy")
+        #expect(Set(copy["included"].array.map(\.string)) == Set(Self.ids(size)))
+        #expect(copy["rules"].array.count == 1)
+    }
+
     @Test(arguments: ["Company\nglobex", "Company ID,Name\nglobex,Globex Inc"])
     func aNewSegmentListsTheCompaniesOfItsFile(file: String) throws {
         try self.admin.command("segment add firms -f -", input: file)

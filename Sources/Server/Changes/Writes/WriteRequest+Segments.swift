@@ -9,7 +9,9 @@ extension WriteRequest {
     /// Whether it puts or removes a segment that has or needs parts.
     func isOfLongList(in store: FlagStore) -> Bool {
         switch self.command {
-        case .putSegment(_, let segment) where !segment.needsNoParts: return true
+        case .putSegment(let place, let segment)
+        where !segment.needsNoParts || segment.copying({ store.segment(place, $0) }) != nil:
+            return true
         case .putSegment, .removeSegment:
             guard let place = self.part.place else { return false }
             let lookup = { store.segment(place, $0) }
@@ -29,6 +31,8 @@ extension WriteRequest {
         if case .putSegment(_, let segment) = wanted, segment.namesParts, let known = lookup(key) {
             let parts = known.definition.parts(lookup).map(\.definition)
             (wanted, replaced) = (.putSegment(place, segment.joined(with: parts)), known)
+        } else if case .putSegment(_, let segment) = wanted, let copy = segment.copying(lookup) {
+            wanted = .putSegment(place, copy)
         }
         try ChangeTerms(basedOn: self.basedOn).checkBasis(
             of: Phrase.segment(key),
@@ -46,6 +50,21 @@ extension WriteRequest {
         guard !isAlone else { return nil }
         let restated = parts.isEmpty ? lookup(key)?.restatement(in: place) : nil
         return (restated.map { [$0] } ?? parts).map(WriteRequest.init)
+    }
+}
+
+extension SegmentDefinition {
+    /// The segment with the IDs of another, whose read it repeats under its own key; `nil` if it does not.
+    fileprivate func copying(_ lookup: (String) -> Segment?) -> SegmentDefinition? {
+        guard let part = self.rules.last?.first?.texts.first, let key = Self.wholeKey(ofPart: part),
+            key != self.key
+        else { return nil }
+        var copy = self
+        copy.key = key
+        guard !copy.parts(lookup).isEmpty else { return nil }
+        copy = copy.joined(lookup)
+        copy.key = self.key
+        return copy
     }
 }
 

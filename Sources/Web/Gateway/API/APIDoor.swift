@@ -97,6 +97,11 @@ package struct APIDoor: WebDoor {
             return self.environment(of: call.request).flatMap {
                 caller.authority.permits(.manageTenancy, in: $0.id) ? $0.document : nil
             }
+        } listRevision: {
+            Self.object(among: "segments", at: path, for: caller.authority).flatMap { place, key in
+                let lookup = { self.host.store.segment(place, $0) }
+                return lookup(key)?.stamped(lookup).revision
+            }
         }
         if case .topology = found.asked, let id = call.request.header("bandera-stream") {
             call.hasStream = self.streams.isOpen(id)

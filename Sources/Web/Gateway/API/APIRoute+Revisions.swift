@@ -113,6 +113,16 @@ extension APICall {
         else { return }
         self = .change(.putSegment(place, segment.namingParts))
     }
+
+    /// Makes an outdated write of a long list one of all its IDs, which the cluster then refuses.
+    ///
+    /// For the sake of released clients, it compares a write that keeps the parts only with the segment itself.
+    mutating func checkUnreadIDs(changedAt revision: () -> Revision?, since basis: Revision?) {
+        guard case .change(.putSegment(let place, let segment)) = self.kind, segment.namesParts,
+            let basis, basis < revision() ?? .zero
+        else { return }
+        self = .change(.putSegment(place, segment.joined(with: [])))
+    }
 }
 
 extension FlagDefinition {

@@ -36,10 +36,13 @@ package enum APIRouter {
 
     /// Reads a request.
     ///
-    /// - Parameter present: what a `PATCH` or `PUT` changes, as it is now.
+    /// - Parameters:
+    ///   - present: what a `PATCH` or `PUT` changes, as it is now.
+    ///   - listRevision: the last change of that segment or of its parts.
     package static func read(
         _ request: WebRequest,
-        present: () -> Value? = { nil }
+        present: () -> Value? = { nil },
+        listRevision: () -> Revision? = { nil }
     ) throws(Status) -> Found {
         let (route, variables) = try self.route(of: request)
         do throws(FlagsError) {
@@ -50,6 +53,7 @@ package enum APIRouter {
             try parameters.checkConfirmation(of: call)
             if parameters.wasRead { call.keepUnreadIDs(of: present) }
             var terms = parameters.terms
+            call.checkUnreadIDs(changedAt: listRevision, since: terms.basedOn)
             let refusal = try call.revise(present, on: &terms)
             var found = Self.found(call, of: request, with: parameters, on: terms)
             found.refusal = refusal

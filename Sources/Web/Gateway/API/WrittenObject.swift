@@ -48,7 +48,8 @@ struct WrittenObject {
         let own: Revision? =
             switch write.command {
             case .updateFlag(let place, let key, _): store.flag(place, key)?.flag.revision
-            case .putSegment(let place, let segment): store.segment(place, segment.key)?.revision
+            case .putSegment(let place, let segment):
+                store.segment(place, segment.key)?.stamped { store.segment(place, $0) }.revision
             default: nil
             }
         if let own, own.rawValue < written { answer.tag = "\(own)" }
