@@ -23,7 +23,12 @@ extension FlagStore {
                 default: .proposalApplied(id)
                 }
             throw Refusal(code: .illegalTransition, message: message)
-        case .rejected: throw Refusal(code: .illegalTransition, message: .proposalRejected(id))
+        case .rejected:
+            let isLate = self.changeSet(of: before)?.set.state == .failed
+            throw Refusal(
+                code: .illegalTransition,
+                message: isLate ? .changeSetEnded(id) : .proposalRejected(id)
+            )
         case .outdated: throw Refusal(code: .illegalTransition, message: .proposalOutdated(id))
         }
         var after = before
@@ -52,6 +57,7 @@ extension FlagStore {
             throw Refusal(code: .stale, message: .proposalStale(change, id))
         }
         for place in self.places(of: before) { try stamp.authority.demand(.release, in: place) }
+        if let stored = self.changeSet(of: before) { try self.checkScheduledIDs(against: stored) }
         let needed = self.approvalsNeeded(for: before)
         after = self.recounted(after)
         if !self.canConfirm(after, stamp) {

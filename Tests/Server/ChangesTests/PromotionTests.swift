@@ -90,6 +90,19 @@ struct PromotionTests {
         }
     }
 
+    @Test func aReplacedBlocklistLosesOnlyPromotedIDs() throws {
+        let admin = try self.blocklist(then: "'stop: segment blocked -> off'")
+        let replace = "\(self.promote) --replace-segments"
+        try admin.run("segment add blocked eva -e acme/staging")
+        try admin.run(replace)
+        try admin.run("segment remove blocked eva -e acme/staging")
+        try admin.run("segment add blocked ana")
+        #expect(try admin.refusal(replace).contains(#"would lose "ana":"#))
+        try admin.run("segment add blocked ana -e acme/staging")
+        try admin.run(replace)
+        #expect(try admin.run("segment get blocked")["included"] == ["bob", "ana"])
+    }
+
     @Test func aSegmentIsReplacedOnlyOnRequest() throws {
         let admin = try Acme.startWithStaging()
         try admin.run("segment put beta --include ana -e acme/staging")

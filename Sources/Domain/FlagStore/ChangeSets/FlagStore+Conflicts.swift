@@ -80,11 +80,7 @@ extension FlagStore {
                 let claims = merges ? waiting[id]?.joined : waiting[id]
             else { return nil }
             let set = stored.set
-            if [ChangeSet.fileSource, ChangeSet.promotionSource].contains(set.source),
-                let conflict = lists.conflict(of: stored, claims, &merge)
-            {
-                return (id, conflict)
-            }
+            if let conflict = lists.conflict(of: stored, claims, &merge) { return (id, conflict) }
             let isReviewed = set.isReviewed
             // The smaller side is searched, so that neither a large set nor many sets cost much.
             let objects =

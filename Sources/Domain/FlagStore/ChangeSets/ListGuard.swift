@@ -1,7 +1,9 @@
 internal import BanderaReleases
 internal import Flags
 
-/// The IDs that people edit with one change, which stop the waiting files and promotions after which a flag would no longer heed them.
+/// The IDs that people edit with one change, which stop the waiting sets after which a flag would no longer heed them.
+///
+/// A person has chosen the rules of their own set, so only a blocked ID that it names ahead of its blocklist stops that.
 struct ListGuard {
     private let store: FlagStore
     private let changes: [ChangedObject: [Alteration]]
@@ -18,7 +20,8 @@ struct ListGuard {
         _ claims: Claims,
         _ merge: inout WaitingMerge
     ) -> ChangeConflict? {
-        guard !self.changes.isEmpty else { return nil }
+        guard !self.changes.isEmpty, !stored.isSegmentPatch else { return nil }
+        let isByHand = !stored.set.isCopy
         let owner = stored.set.organization
         let used = self.segments ?? self.usedSegments(in: owner)
         self.segments = used
@@ -34,8 +37,10 @@ struct ListGuard {
             ($0.environment, $0.subject) < ($1.environment, $1.subject)
         }) {
             let place = EnvironmentID(organization: owner, environment: object.environment)
-            guard let flag = self.store.flag(place, FlagKey(object.subject))?.flag else { continue }
-            let after = indexes[place.environment] ?? self.segments(of: place, after: stored)
+            guard let flag = self.store.flag(place, FlagKey(object.subject))?.flag,
+                !isByHand || parts[object] != nil
+            else { continue }
+            let after = indexes[place.environment] ?? self.store.segments(of: place, after: stored)
             indexes[place.environment] = after
             for segment in used[object] ?? [] {
                 let changes = self.changes[segment] ?? []
@@ -44,8 +49,8 @@ struct ListGuard {
                 let old = SegmentReach(of: flag, in: after.base)
                 // A list that gives a flag only loses its IDs with the flag's rules, or with its own change.
                 guard
-                    parts[object] != nil || after.isChanged(segment.subject)
-                        || old.stopping.contains(segment.subject)
+                    old.stopping.contains(segment.subject)
+                        || !isByHand && (parts[object] != nil || after.isChanged(segment.subject))
                 else { continue }
                 var conflict = changes.conflict
                 conflict.isBeyondMergeLimit = !merge.budget.spend(on: flag)
@@ -53,8 +58,10 @@ struct ListGuard {
                 let read = after.readCount
                 let result = flag.stating(parts[object] ?? [], of: stored.set)
                 for bypass in SegmentBypass.all(from: old, to: SegmentReach(of: result, in: after))
-                where bypass.key == segment.subject && difference.isPassed(by: bypass, in: after) {
-                    return conflict
+                where bypass.key == segment.subject
+                    && (!isByHand || bypass.lead?.hasNewRule == false)
+                {
+                    if difference.isPassed(by: bypass, in: after) { return conflict }
                 }
                 conflict.isBeyondMergeLimit = !merge.budget.spend(searching: after.readCount - read)
                 guard !conflict.isBeyondMergeLimit else { return conflict }
@@ -86,11 +93,22 @@ struct ListGuard {
         return Set(self.store.flags(dependingOn: others, in: owner) + edited.keys)
             .filter { used[$0] != nil }
     }
+}
 
-    private func segments(of place: EnvironmentID, after stored: StoredChangeSet) -> SegmentIndex {
+extension ChangeSet {
+    /// Whether it copies files or another environment, whose author has not seen the IDs of this one.
+    var isCopy: Bool { [Self.fileSource, Self.promotionSource].contains(self.source) }
+}
+
+extension FlagStore {
+    /// The segments of an environment with those that a set states.
+    func segments(
+        of place: EnvironmentID,
+        after stored: StoredChangeSet
+    ) -> SegmentIndex {
         let stated = stored.parts.compactMap { part -> SegmentDefinition? in
             if case .putSegment(place, let segment) = part.command { segment } else { nil }
         }
-        return SegmentIndex { [store = self.store] in store.segment(place, $0) }.with(stated)
+        return SegmentIndex { self.segment(place, $0) }.with(stated)
     }
 }

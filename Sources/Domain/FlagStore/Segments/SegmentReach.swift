@@ -120,3 +120,14 @@ package struct SegmentReach {
         }.first
     }
 }
+
+extension FlagStore {
+    /// Whether a rule keeps a flag from the members of a whole segment.
+    package func isBlocklist(_ key: String, in place: EnvironmentID) -> Bool {
+        let index = SegmentIndex { self.segment(place, $0) }
+        return self.flags(reachedFrom: [.segment(key)], in: place).contains {
+            self.flag(place, $0).map { SegmentReach(of: $0.flag, in: index).stopping.contains(key) }
+                == true
+        }
+    }
+}

@@ -30,6 +30,12 @@ extension Phrase {
         en: "replaced by change set {0}",
         es: "reemplazado por el conjunto de cambios {0}"
     )
+    static let approvalOrphansSchedule = Phrase(
+        en:
+            "with this, flag {0} would not follow change set {1}, which edits segment {2}: cancel that schedule and make it again afterwards, or wait until it has run",
+        es:
+            "con esto, el flag {0} no seguiría el conjunto de cambios {1}, que edita el segmento {2}: cancela ese cambio programado y repítelo después, o espera a que se ejecute"
+    )
     package static let noLongerWaits = Phrase(
         en: "{0} is not the ID of an open proposal or a scheduled change",
         es: "{0} no es el ID de una propuesta abierta ni de un cambio programado"

@@ -6,7 +6,7 @@ internal import Flags
 internal import Ledger
 internal import Service
 
-/// A commit writes nothing for an element that a person has removed already. It stays removed if that person undoes their change.
+/// A commit writes nothing for an element that a person has removed or blocked already. It stays so if that person undoes their change.
 extension Undoing {
     /// The result for a flag, without the elements that its source has removed.
     mutating func followingSource(
@@ -44,10 +44,16 @@ extension Undoing {
     ) throws(Status) -> SegmentDefinition {
         guard let sent = self.sent(for: change) else { return wanted }
         let name = ObjectFields.included
+        let (old, new) = (IDSet(present.included).values, IDSet(wanted.included).values)
+        let place = EnvironmentID(
+            organization: self.organization,
+            environment: change.object.environment
+        )
+        let blocks =
+            self.context.store.isBlocklist(present.key, in: place)
+            ? old.subtracting(new).filter { sent.contains($0, in: name) } : []
         var search = RemovalSearch(
-            open: Set(wanted.included.map(Value.string))
-                .subtracting(present.included.map(Value.string))
-                .filter { !sent.contains($0, in: name) }
+            open: new.subtracting(old).filter { !sent.contains($0, in: name) }.union(blocks)
         )
         guard !search.open.isEmpty else { return wanted }
         try Status.reading { () throws(LedgerError) in
@@ -67,6 +73,11 @@ extension Undoing {
         let isRemoved = { (id: String) in search.found.contains(.string(id)) }
         self.warn(of: wanted.included.filter(isRemoved), change, sent)
         result.included.removeAll(where: isRemoved)
+        // The source has them, and has never had to write them.
+        let adopted = search.open.intersection(blocks)
+        guard let names = adopted.names else { return result }
+        result.included += present.included.filter { adopted.contains(.string($0)) }
+        self.warnings.append(.staysBlocked(names, change.object.phrase, sent.source))
         return result
     }
 

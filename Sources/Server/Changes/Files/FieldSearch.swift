@@ -15,8 +15,8 @@ struct FieldSearch {
     let isArchived: Bool
     /// The fields that differ, and that are not decided yet.
     var open: Set<String>
-    /// Whether the file changes rules that store groups.
-    var replacesGroups = false
+    /// The fields that are stored in rules which the file changes.
+    var storedInRules: [String] = []
     var stops: StopSearch?
     /// The members of a flag before the rows so far, and the form in which they are compared.
     var history: (members: [String: Value], form: FileForm)?
@@ -40,11 +40,16 @@ struct FieldSearch {
     mutating func begin(at flag: Flag) {
         let form = FileForm(of: self.wanted)
         self.history = (flag.document.fields, form)
-        guard self.replacesGroups else { return }
+        guard self.open.contains(Self.rules) else { return }
+        if flag.hasGroupRules { self.storedInRules = ObjectFields.audienceNames }
+        if flag.hasMovedLists {
+            self.storedInRules.append(Flag.Field.targets.rawValue)
+        }
+        guard !self.storedInRules.isEmpty else { return }
         let differing = ObjectFields(form.arranging(flag).definition.document).differing(
             from: self.wanted
         )
-        self.open.formUnion(differing.intersection(ObjectFields.audienceNames))
+        self.open.formUnion(differing.intersection(self.storedInRules))
     }
 
     /// Protects the fields that a scheduled command gives the file's value.

@@ -63,11 +63,12 @@ struct FileComparison: Sendable {
         )
         self.source = source
         self.owner = all.owner
-        self.searches = all.plan.searches(
-            by: context.caller.actor,
-            in: context.readableCluster,
-            except: source?.merge.known ?? []
-        )
+        let (actor, cluster) = (context.caller.actor, context.readableCluster)
+        let (known, exported) = (source?.merge.known ?? [], source?.merge.newlyExported ?? [])
+        self.searches =
+            all.plan.searches(by: actor, in: cluster) { !known.contains($0) }
+            + (exported.isEmpty
+                ? [] : plan.searches(by: actor, in: cluster, where: exported.contains))
         self.answer = ChangeResponse(
             revision: context.store.applied,
             state: self.plan.steps.isEmpty ? ChangeResponse.unchanged : ChangeResponse.planned
@@ -129,6 +130,7 @@ struct FileComparison: Sendable {
         warnings += plan.supersededSets(of: self.owner, except: ended, in: context)
         if plan.request.terms.at.isEmpty {
             warnings += context.reminders(of: self.owner, removing: plan.ids).map(\.english)
+            warnings += (self.source?.reminders(in: context) ?? []).map(\.english)
         }
         warnings += plan.warnings + (self.source?.merge.warnings ?? []).map(\.english)
         let shown = warnings.prefix(ChangeLimits.fileWarningsMax)

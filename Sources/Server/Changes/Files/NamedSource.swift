@@ -73,10 +73,16 @@ struct NamedSource: Sendable {
                     // A rejected proposal is reviewed again.
                     return id > lastApplied[set.environments] ?? .zero && hasSameTime(set)
                 }
-                // A cancelled schedule must not return, and one that has failed never at once or early.
-                let hasFailed = set.state == .failed || set.isWaiting && set.conflict != nil
-                let mayReturn = time != nil || request.terms.isProposal && at <= context.now
-                return set.isWaiting && hasSameTime(set) || hasFailed && mayReturn
+                guard !set.isWaiting || !hasSameTime(set) else { return true }
+                // A schedule that somebody has decided against must not return, and no other at once or early.
+                guard let conflict = set.conflict else {
+                    let isUnapproved =
+                        !set.isApproved && at <= context.now
+                        && store.storedProposal(id, of: owner) != nil
+                    return set.state == .failed
+                        && (time != nil || request.terms.isProposal && isUnapproved)
+                }
+                return set.state != .cancelled && time != nil && conflict.isAboutOtherEdit
             }
         }
         var merge = compared()
@@ -134,6 +140,25 @@ struct NamedSource: Sendable {
                     about: amendment.cancellation,
                     to: context.caller.authority
                 ) { context.scheduledTime($0, of: self.owner) }
+        }
+    }
+
+    /// Names the waiting changes of others that will turn on a flag which the files turn off once more.
+    func reminders(in context: PlanningContext) -> [Phrase] {
+        self.merge.repeatedOffs.flatMap { object -> [Phrase] in
+            let place = EnvironmentID(organization: self.owner, environment: object.environment)
+            guard let flag = context.store.flag(place, FlagKey(object.subject))?.flag, !flag.enabled
+            else { return [] }
+            return context.store.waitingResults(for: flag, in: place)
+                .filter { $0.result.enabled && !self.ended.contains($0.id) }.map {
+                    id,
+                    isProposed,
+                    at,
+                    _ in
+                    let stop = isProposed ? Phrase.rejectCommand(id, place) : .cancelCommand(id)
+                    guard let at else { return .turnsOnLater(id, flag.key, stop) }
+                    return .turnsOnAt(id, flag.key, context.scheduledTime(at, of: self.owner), stop)
+                }
         }
     }
 
@@ -230,6 +255,11 @@ extension ApplyRequest {
 }
 
 extension ChangeConflict {
+    /// Whether it is the edit of a list or the end of another schedule, which is no decision against the set.
+    fileprivate var isAboutOtherEdit: Bool {
+        [ChangedObject.Kind.segment.rawValue, ChangeSet.kind].contains(self.kind)
+    }
+
     /// Whether somebody has rolled a flag back, or set this field of it, after the set was submitted.
     fileprivate func overrules(_ field: Flag.Field?, of object: ChangedObject) -> Bool {
         object == ChangedObject(.flag, self.subject, in: self.environment)

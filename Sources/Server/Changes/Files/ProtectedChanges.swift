@@ -55,8 +55,6 @@ struct ProtectedChanges: Sendable {
                 open: ObjectFields(change.before).written(by: wanted)
             )
             if object.kind == .flag, let flag = context.store.flag(place, FlagKey(object.subject)) {
-                search.replacesGroups =
-                    flag.flag.hasGroupRules && search.open.contains(FieldSearch.rules)
                 search.stops = StopSearch(
                     from: flag.flag,
                     to: try? FlagDefinition(document: change.after),
@@ -159,9 +157,8 @@ struct ProtectedChanges: Sendable {
             if let cause = search.causes[whole] { return [whole: cause] }
             var causes = search.causes
             // Without both its audience and its groups, a flag would be for everybody.
-            if search.replacesGroups, causes[FieldSearch.rules] == nil {
-                causes[FieldSearch.rules] =
-                    ObjectFields.audienceNames.compactMap { causes[$0] }.first
+            if causes[FieldSearch.rules] == nil {
+                causes[FieldSearch.rules] = search.storedInRules.compactMap { causes[$0] }.first
             }
             return causes.isEmpty ? nil : causes
         }

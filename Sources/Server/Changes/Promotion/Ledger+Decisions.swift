@@ -2,6 +2,7 @@ internal import Advice
 internal import BanderaClientProtocol
 internal import BanderaReleases
 internal import BanderaWire
+internal import Declarative
 internal import FlagStore
 internal import Flags
 internal import Ledger
@@ -79,6 +80,29 @@ extension Ledger {
             undone = undone ?? row.after
         }
         return undone
+    }
+
+    /// Whether files have taken back the last share of a flag at 0 %, also if somebody had stopped it before them.
+    func isRolloutReverted(
+        of flag: Flag,
+        in place: EnvironmentID,
+        _ store: FlagStore
+    ) throws(Status) -> Bool {
+        var isReverted = false
+        try self.visitRows(of: flag, in: place) { row in
+            guard row.changes([.rollout]) else { return true }
+            let isOfFiles = row.source == ChangeSet.fileSource && row.before != .null
+            guard ![.null, 0].contains(row.after[Flag.Field.rollout.rawValue]) else {
+                isReverted = isOfFiles
+                return !isOfFiles
+            }
+            guard !row.sourceName.isEmpty else { return false }
+            let object = ChangedObject(.flag, flag.key.rawValue, in: place.environment)
+            let sent = SourceRecords(of: place.organization, in: store).elements(of: object)
+            isReverted = sent?.hasNoRollout == true
+            return false
+        }
+        return isReverted
     }
 
     /// The IDs and groups that the switch has named only to end their exception, within a group at 100 %.

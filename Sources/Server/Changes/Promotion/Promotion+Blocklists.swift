@@ -3,6 +3,7 @@ internal import BanderaReleases
 internal import BanderaWire
 internal import FlagStore
 internal import Flags
+internal import Ledger
 internal import Service
 
 extension Promotion {
@@ -16,6 +17,12 @@ extension Promotion {
                 if case .putSegment(_, let segment) = $0.command { segment } else { nil }
             }
         )
+        for key in self.replacedSegments where store.isBlocklist(key, in: self.target) {
+            try self.checkReplacement(
+                of: key,
+                losing: after.base.ids(of: key).subtracting(after.ids(of: key))
+            )
+        }
         var known: Set<SegmentBypass> = []
         for (flag, wanted) in self.changed {
             let reach = SegmentReach(of: wanted, in: after)
@@ -36,5 +43,28 @@ extension Promotion {
                 )
             }
         }
+    }
+
+    /// The same for a segment that is replaced, and whose IDs no promotion has brought.
+    private func checkReplacement(of key: String, losing ids: Set<Value>) throws(Status) {
+        let object = ChangedObject(.segment, key, in: self.target.environment)
+        var search = SegmentStopSearch(in: object) { $0.source != ChangeSet.promotionSource }
+        search.add(.added, of: ids)
+        guard search.isOpen else { return }
+        try Status.reading { () throws(LedgerError) in
+            try self.context.ledger?.visitChanges(
+                of: object,
+                in: self.target.organization,
+                at: self.context.store.applied,
+                limit: ChangeLimits.objectHistoryRowsMax
+            ) { row in
+                search.take(row)
+                return search.isOpen
+            }
+        }
+        guard let names = Set(search.found[.added]?.entries ?? []).names else { return }
+        throw Status(
+            Refusal(code: .illegalTransition, message: .promotionEndsBlock(key, self.target, names))
+        )
     }
 }

@@ -24,6 +24,7 @@ struct Promotion {
     let replacesSegments: Bool
     var draft = ChangeDraft([], source: ChangeSet.promotionSource)
     var visited: Set<ChangedObject> = []
+    var replacedSegments: [String] = []
     /// The flags that it changes, as they are and as they will be.
     var changed: [(flag: Flag, wanted: Flag)] = []
 
@@ -158,6 +159,7 @@ struct Promotion {
                 self.draft.warnings.append(.segmentDiffers(key, target))
                 return
             }
+            if present != wanted { self.replacedSegments.append(key) }
         }
         for inner in wanted.segmentKeys { try self.addSegment(inner) }
         do throws(FlagsError) {

@@ -357,6 +357,10 @@ extension SwitchFlagRequest: ChangeSetRequest {
             }
         }
         guard flag.rollout == .none, !flag.isServing || !flag.isForAnybody else { return flag }
+        if try context.ledger?.isRolloutReverted(of: flag, in: place, context.store) == true {
+            guard !flag.isForAnybody else { return flag }
+            throw Self.refusal(.onForWhom(self.key, self.arguments, place))
+        }
         var start = flag
         let page = try history()
         let past = try context.ledger?.lastServed(flag, in: place, among: page?.rows ?? [])

@@ -82,11 +82,17 @@ extension Phrase {
         en: "{0}, but not for {1}",
         es: "{0}, pero no para {1}"
     )
+    static let promotionEndsBlock = Phrase(
+        en:
+            "a flag is off for segment {0} in {1}, which would lose {2}: to keep that, add them to that segment in the source; to end it, take them out of it in the target first",
+        es:
+            "un flag está apagado para el segmento {0} en {1}, que perdería a {2}: para evitarlo, agrégalos a ese segmento en el origen; para permitirlo, quítalos antes de él en el destino"
+    )
     static let promotionPassesBlock = Phrase(
         en:
-            "flag {0} in {1} would no longer be off for {2}, from segment {3}: to keep that, add them to the blocklist of the promoted flag in both environments, and name them nowhere ahead of it; to end it, take them out of segment {3} first, or include the rules",
+            "flag {0} in {1} would no longer be off for {2}, from segment {3}: to keep that, add them to the blocklist of the promoted flag in both environments, and name them nowhere ahead of it; to end it, take them out of that segment first, or include the rules",
         es:
-            "el flag {0} en {1} dejaría de estar apagado para {2}, del segmento {3}: para evitarlo, agrégalos a la lista de bloqueo del flag promovido en ambos entornos y no los nombres antes de ella; para permitirlo, quítalos antes del segmento {3}, o incluye las reglas («rules»)"
+            "el flag {0} en {1} dejaría de estar apagado para {2}, del segmento {3}: para evitarlo, agrégalos a la lista de bloqueo del flag promovido en ambos entornos y no los nombres antes de ella; para permitirlo, quítalos antes de ese segmento, o incluye las reglas («rules»)"
     )
     static let overrideEndsExceptions = Phrase(
         en:

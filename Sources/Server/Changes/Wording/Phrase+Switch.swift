@@ -164,6 +164,10 @@ extension Phrase {
         en: "change set {0} will still end the exception for {1}; to stop it: {2}",
         es: "el conjunto de cambios {0} aún terminará la excepción para {1}; para detenerlo: {2}"
     )
+    static let turnsOnAt = Phrase(
+        en: "change set {0} will still turn flag {1} on at {2}; to stop it: {3}",
+        es: "el conjunto de cambios {0} aún encenderá el flag {1} el {2}; para detenerlo: {3}"
+    )
     static let turnsOnLater = Phrase(
         en: "proposal {0} will still turn flag {1} on once it is approved; to stop it: {2}",
         es:

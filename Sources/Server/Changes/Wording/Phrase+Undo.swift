@@ -44,6 +44,10 @@ extension Phrase {
         en: "this leaves out {0}, which somebody has edited again in {1} since",
         es: "esto omite a {0}, que alguien volvió a editar después en {1}"
     )
+    static let staysBlocked = Phrase(
+        en: "{1} keeps {0}, which the source {2} has added too",
+        es: "{1} conserva a {0}, que la fuente {2} también agregó"
+    )
     static let staysRemoved = Phrase(
         en: "{0} does not return to {1}, because the source {2} has removed it since",
         es: "{0} no vuelve a {1}, porque la fuente {2} lo quitó después"

@@ -22,6 +22,13 @@ package struct SentElements: Sendable {
         }
     }
 
+    /// Whether they have a flag at 0 %.
+    package var hasNoRollout: Bool {
+        [nil, ListDigest.hash(Value.number(0).json)].contains(
+            self.record.hashes[Flag.Field.rollout.rawValue]
+        )
+    }
+
     /// Whether they have an item of a list.
     package func contains(_ item: Value, in list: String) -> Bool {
         ListElement.all(in: [item]).allSatisfy {

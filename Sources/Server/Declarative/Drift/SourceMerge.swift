@@ -16,21 +16,24 @@ package struct SourceMerge: Sendable {
     package private(set) var warnings: [Phrase] = []
     /// The objects that the source has sent before.
     package private(set) var known: Set<ChangedObject> = []
+    /// Those of them that come from a newer export, whose values can be older than the cluster's.
+    package private(set) var newlyExported: Set<ChangedObject> = []
     /// The documents of the objects in which the lists of both sides were merged.
     package private(set) var merged: [ChangedObject: Value] = [:]
-    private let request: ApplyRequest
-    private let current: CurrentState
-    private let exportedSegments: Set<ChangedObject>
+    let request: ApplyRequest
+    let current: CurrentState
+    let exportedSegments: Set<ChangedObject>
+    private let exportRevisions: [ChangedObject: Revision]
     /// The schedules that run before the files.
     private let anticipated: Set<Revision>
     /// The resources of all sources' records, by the name of the record.
     private let resources: [String: [Resource]]
     /// Those records.
-    private var stored: [String: SourceRecord]
+    var stored: [String: SourceRecord]
     /// The new records, each with the keys of the fields that are written.
     private var sent: [String: (record: SourceRecord, written: Set<String>)] = [:]
     /// The records of objects that are gone from both the files and the cluster.
-    private var obsolete: Set<String> = []
+    var obsolete: Set<String> = []
     /// The objects that differ from the last files.
     private var edited: [ChangedObject: SourceEdit] = [:]
     /// The objects that the files write.
@@ -49,6 +52,7 @@ package struct SourceMerge: Sendable {
     ) {
         self.request = plan.request
         (self.current, self.exportedSegments) = (plan.current, plan.exportedSegments)
+        self.exportRevisions = plan.exportRevisions
         self.anticipated = Set(anticipated.map(\.set.id))
         self.resources = records.resources
         self.stored = self.resources.compactMapValues(SourceRecord.init)
@@ -57,6 +61,7 @@ package struct SourceMerge: Sendable {
             self.forgetPruning(of: item, hasRun)
         }
         let changes = Dictionary(plan.steps.map(\.change).map { ($0.object, $0) }) { $1 }
+        for change in changes.values { self.forgetCreation(before: change, hasRun, isOwed) }
         let objects =
             plan.desired.objects
             + plan.steps.filter(\.isRemoval).map { ($0.change.object, ObjectFields(.null)) }
@@ -117,6 +122,15 @@ package struct SourceMerge: Sendable {
 
     /// Whether the files are those that the source has sent last, and write nothing.
     package var isRepetition: Bool { self.edited.isEmpty && self.written.isEmpty }
+
+    /// The flags that the files newly disable, and that they need not change for that.
+    package var repeatedOffs: [ChangedObject] {
+        let name = Flag.Field.enabled.rawValue
+        return self.edited.filter { object, edit in
+            edit.file[name] == Value.bool(false).json && !edit.base.matches(name, in: edit.file)
+                && self.sent[SourceRecord.name(of: object)]?.written.contains(name) == false
+        }.keys.sorted { ($0.environment, $0.subject) < ($1.environment, $1.subject) }
+    }
 
     /// Whether the files take back a value that the source has sent in a change set.
     package func reverts(_ set: Revision) -> Bool {
@@ -223,47 +237,6 @@ package struct SourceMerge: Sendable {
             }
     }
 
-    private mutating func joinRecords(of item: DesiredState.PlacedSegment) {
-        let place = item.environment
-        let name = { SourceRecord.name(of: ChangedObject(.segment, $0, in: place.environment)) }
-        guard !self.current.isDivided(item.definition, in: place),
-            let whole = SourceRecord(joiningPartsOf: item.definition, { self.own(name($0)) })
-        else { return }
-        self.stored[name(item.definition.key)] = whole
-        self.obsolete.formUnion(item.definition.partKeys.map(name))
-    }
-
-    /// A segment that somebody has created again is not the one that the source has pruned.
-    private mutating func forgetPruning(of item: DesiredState.PlacedSegment, _ hasRun: HasRun) {
-        let (place, key) = (item.environment, item.definition.key)
-        let name = SourceRecord.name(of: ChangedObject(.segment, key, in: place.environment))
-        guard let record = self.own(name), record.hashes[ObjectFields.existence] == nil,
-            record.sets[ObjectFields.existence].map({ hasRun($0, false) }) ?? true,
-            self.current.segments[place]?[key] != nil
-        else { return }
-        self.stored[name] = nil
-    }
-
-    private func own(_ name: String) -> SourceRecord? {
-        self.stored[name].flatMap { $0.source == self.request.sourceName ? $0 : nil }
-    }
-
-    /// The base of a segment that no source has sent, unless its file is an export, whose author saw its IDs.
-    private func adoption(
-        of object: ChangedObject,
-        in file: ObjectFields,
-        _ change: ObjectChange?
-    ) -> SourceRecord? {
-        guard object.kind == .segment, let change, !self.exportedSegments.contains(object),
-            self.stored[SourceRecord.name(of: object)] == nil
-        else { return nil }
-        return SourceRecord(
-            source: self.request.sourceName,
-            adopting: ObjectFields(change.before),
-            for: file
-        )
-    }
-
     private func view(
         of flag: Flag?,
         for item: DesiredState.PlacedFlag?,
@@ -328,6 +301,12 @@ package struct SourceMerge: Sendable {
         if !merge.written.isEmpty { self.written.insert(object) }
         var record = merge.record
         if let base { record.keep(self.anticipated, of: base, written: merge.written) }
+        // A record without an export is at least as new as those before its last write.
+        let seen = base.flatMap { $0.exported ?? self.resources[id]?.map(\.revision).max() }
+        if let revision = self.exportRevisions[object], revision > seen ?? .zero {
+            record.exported = revision
+            if base != nil { self.newlyExported.insert(object) }
+        }
         self.sent[id] = (record, merge.written)
     }
 

@@ -24,6 +24,8 @@ struct SourceRecord: Equatable, Sendable {
     var stages: [String: [Stage]] = [:]
     /// The elements of the lists among all those values, by the hash of the list.
     var lists: [String: ListDigest] = [:]
+    /// The revision of the newest export that the source has sent.
+    var exported: Revision?
 
     /// Longer digests are kept in pages, which are resources of their own.
     private static let inlineBytesMax = 4 << 10
@@ -32,7 +34,7 @@ struct SourceRecord: Equatable, Sendable {
     /// - Parameter last: the record that it follows.
     init(source: String, _ fields: ObjectFields, after last: SourceRecord?) {
         self.source = source
-        self.lists = last?.lists ?? [:]
+        (self.lists, self.exported) = (last?.lists ?? [:], last?.exported)
         for (name, json) in fields.values { self.hashes[Self.key(name)] = ListDigest.hash(json) }
         for (name, list) in fields.lists {
             guard let hash = self.hashes[name], self.lists[hash] == nil else { continue }
@@ -49,6 +51,9 @@ struct SourceRecord: Equatable, Sendable {
             case .string(let fields) = resource.unrecorded["fields"]
         else { return nil }
         self.source = source
+        if case .string(let text) = resource.unrecorded["exported"] {
+            self.exported = UInt64(text).map { Revision($0) }
+        }
         for field in fields.split(separator: " ") {
             let parts = field.split(separator: ":", omittingEmptySubsequences: false).map(
                 String.init
@@ -143,6 +148,7 @@ struct SourceRecord: Equatable, Sendable {
         var documents = [
             name: Value.document([
                 "source": .string(self.source), "fields": .string(fields.joined(separator: " ")),
+                "exported": .text(self.exported?.description ?? ""),
                 "lists": .text(paged.isEmpty ? lists : ""),
                 "checksum": .text(lists.isEmpty ? "" : ListDigest.hash(lists)),
             ])

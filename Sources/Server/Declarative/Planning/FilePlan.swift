@@ -213,20 +213,34 @@ package struct FilePlan: Sendable {
         return Set(exports.flatMap { $0.state.segments.map(\.object) })
     }
 
+    /// The revisions of their flags and segments, in the environments that were exported.
+    var exportRevisions: [ChangedObject: Revision] {
+        var revisions: [ChangedObject: Revision] = [:]
+        for state in self.files.parts.map(\.state) {
+            guard let origin = state.exported else { continue }
+            let covered = Set(state.places.filter(origin.covers).map(\.environment))
+            for object in state.flags.map(\.object) + state.segments.map(\.object)
+            where covered.contains(object.environment) {
+                revisions[object] = origin.revision
+            }
+        }
+        return revisions
+    }
+
     /// The searches for changes of others that the steps would undo, and that an export does not have.
     ///
-    /// `cluster` is the name of the cluster, or `nil` if the caller cannot read it. `merged` are the objects that a named
-    /// source compares with its last files instead.
+    /// `cluster` is the name of the cluster, or `nil` if the caller cannot read it. `isChecked` leaves out the objects that a
+    /// named source compares with its last files instead.
     package func searches(
         by caller: String,
         in cluster: String?,
-        except merged: Set<ChangedObject> = []
+        where isChecked: (ChangedObject) -> Bool = { _ in true }
     ) -> [HistorySearch] {
         guard !self.request.overwrites else { return [] }
         var searches: [HistorySearch] = []
         for file in self.files.parts {
             guard let origin = file.state.exported else { continue }
-            var own = self.steps.filter { file.causes($0) && !merged.contains($0.change.object) }
+            var own = self.steps.filter { file.causes($0) && isChecked($0.change.object) }
             for place in file.state.places where !origin.covers(place) {
                 let source = self.current.environments.keys.first {
                     ExportOrigin.fingerprint($0.description) == origin.source

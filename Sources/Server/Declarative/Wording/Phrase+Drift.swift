@@ -27,9 +27,9 @@ extension Phrase {
     )
     static let setHasNotRun = Phrase(
         en:
-            "the files sent {0} in change set {1}, which has not run; if it has failed, send them again with --at",
+            "the files sent {0} in change set {1}, which has not run; to write only that object, use overwrite with a file that has no other",
         es:
-            "los archivos enviaron {0} en el conjunto de cambios {1}, que no se ejecutó; si falló, envíalos otra vez con --at"
+            "los archivos enviaron {0} en el conjunto de cambios {1}, que no se ejecutó; para escribir solo ese objeto, usa overwrite con un archivo que no tenga otros"
     )
     static let driftOfRollback = Phrase(
         en:

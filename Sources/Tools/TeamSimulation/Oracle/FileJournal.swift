@@ -9,6 +9,8 @@ struct FileJournal {
         let entry: Value
         /// The last proposal that can have each field.
         var proposed: [Flag.Field: Revision]
+        /// The fields that were proposed for a time, and that a proposal has again if they miss it.
+        var timed: Set<Flag.Field> = []
         /// The plans before each edit of them, while all those edits were proposed or scheduled.
         var earlierPlans: [Set<String>] = []
         /// Whether there is one such edit, and it certainly has not taken effect.
@@ -58,10 +60,16 @@ struct FileJournal {
                 continue
             }
             let edited = new.editedFields(since: old)
+            if old.mainPlans != new.mainPlans { self.takenBack[id]?[.plans] = nil }
             for field in new.changedFields(since: old) {
                 self.earlier[id, default: [:]][field, default: []].insert(old.value(of: field))
                 self.takenBack[id, default: [:]][field] =
                     turn.takesBack(id) && edited.contains(field) ? self.earlier[id]?[field] : nil
+            }
+            // Who takes back only the rules that store the rollout's group decides nothing about the others.
+            let own = [old, new].map { $0.targeting.rules.filter { !$0.isRolloutCondition } }
+            if own[0] == own[1], old.targeting.rules != new.targeting.rules {
+                self.takenBack[id]?[.rules]?.formIntersection([old.value(of: .rules)])
             }
         }
         self.bases = self.bases.filter { turn.after.store.environment($0.key.environment) != nil }
@@ -104,18 +112,23 @@ struct FileJournal {
                 proposed: old?.proposed.filter { !turn.before.hasRun($0.value) } ?? [:]
             )
             base.notePlans(of: id, since: old, turn)
-            if !call.isScheduled {
-                let edited =
-                    call.query.contains("overwrite")
-                    ? nil : old.map { entry.flagFields(differingFrom: $0.entry) }
-                for field in (edited ?? Flag.Field.inOrder) + base.proposed.keys {
+            let edited =
+                call.query.contains("overwrite")
+                ? nil : old.map { entry.flagFields(differingFrom: $0.entry) }
+            let isProposed = answer.body["state"] == "proposed"
+            base.timed = old?.timed ?? []
+            if call.isScheduled {
+                if isProposed { base.timed.formUnion(edited ?? Flag.Field.inOrder) }
+            } else {
+                let missed = Array(isProposed ? base.timed : [])
+                for field in (edited ?? Flag.Field.inOrder) + base.proposed.keys + missed {
                     // A proposed value that a schedule holds back is still to be written.
                     let isHeldBack = answer.body["drift"].items.contains {
                         $0["subject"].text == id.key && $0["cause"] == "scheduled"
                             && $0["fields"].items.contains(.string(field.rawValue))
                     }
                     guard !isHeldBack else { continue }
-                    base.proposed[field] = answer.body["state"] == "proposed" ? set : nil
+                    base.proposed[field] = isProposed ? set : nil
                 }
             }
             self.bases[id] = base
