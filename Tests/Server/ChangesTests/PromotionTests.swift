@@ -90,6 +90,15 @@ struct PromotionTests {
         }
     }
 
+    @Test(arguments: ["", "--at 1h", "--at 3h"])
+    func aPromotionOrphansNoScheduledBlock(time: String) throws {
+        let admin = try self.blocklist(then: "'stop: segment fraud -> off'")
+        try admin.run("segment add blocked ana --at 2h")
+        #expect(try admin.outcome("\(self.promote) \(time)").status != 0)
+        admin.cluster.skip(.seconds(4 * 3_600))
+        #expect(try admin.run("evaluate pay --user ana")["value"] == false)
+    }
+
     @Test func aReplacedBlocklistLosesOnlyPromotedIDs() throws {
         let admin = try self.blocklist(then: "'stop: segment blocked -> off'")
         let replace = "\(self.promote) --replace-segments"

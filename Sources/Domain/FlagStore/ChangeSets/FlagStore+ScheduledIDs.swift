@@ -1,18 +1,26 @@
 internal import BanderaReleases
-internal import Flags
+package import Flags
 
 extension FlagStore {
-    /// Refuses the approval of a set after which a flag would not follow a scheduled edit of a list.
-    func checkScheduledIDs(against stored: StoredChangeSet) throws(Refusal) {
-        let set = stored.set
-        guard self.rules.mergesWaitingChanges, set.isCopy else { return }
-        var known: [EnvironmentID: (after: SegmentIndex, flags: [(FlagKey, SegmentBypass)])] = [:]
-        for other in self.schedules(of: set.organization)
-        where other.set.state == .scheduled && (set.at == nil || set.runsBefore(other.set)) {
-            guard let patch = SegmentPatch(other.parts) else { continue }
-            let place = patch.environment
-            let (after, flags) = known[place] ?? self.bypasses(in: place, after: stored)
-            known[place] = (after, flags)
+    /// Refuses a change after which a flag would not follow a scheduled edit of a list.
+    ///
+    /// - Parameters:
+    ///   - time: that of the change; `nil` is now.
+    ///   - passing: the segments after it, and the ways in which its flags pass them.
+    package func checkScheduledIDs(
+        in place: EnvironmentID,
+        after time: Timestamp?,
+        passing: @autoclosure () -> (after: SegmentIndex, flags: [(FlagKey, SegmentBypass)])
+    ) throws(Refusal) {
+        let patches = self.schedules(of: place.organization).filter { stored in
+            stored.set.state == .scheduled && stored.isSegmentPatch
+                && stored.parts.first?.place == place
+                && time.flatMap { time in stored.set.at.map { $0 > time } } != false
+        }
+        guard !patches.isEmpty else { return }
+        let (after, flags) = passing()
+        for stored in flags.isEmpty ? [] : patches {
+            guard let patch = SegmentPatch(stored.parts) else { continue }
             for (flag, bypass) in flags where bypass.key == patch.key {
                 for (edit, ids) in zip(
                     [SegmentBypass.Edit.added, .removed],
@@ -21,10 +29,22 @@ extension FlagStore {
                 where !bypass.passed(edit, among: IDSet(ids).values, in: after, isPending: true)
                     .isEmpty
                 {
-                    let message = Phrase.approvalOrphansSchedule(flag, other.set.id, patch.key)
+                    let message = Phrase.orphansSchedule(flag, stored.set.id, patch.key)
                     throw Refusal(code: .illegalTransition, message: message)
                 }
             }
+        }
+    }
+
+    /// The same for the approval of files or of a promotion.
+    func checkScheduledIDs(against stored: StoredChangeSet) throws(Refusal) {
+        guard self.rules.mergesWaitingChanges, stored.set.isCopy else { return }
+        for place in stored.set.places {
+            try self.checkScheduledIDs(
+                in: place,
+                after: stored.set.at,
+                passing: self.bypasses(in: place, after: stored)
+            )
         }
     }
 

@@ -30,7 +30,7 @@ extension Phrase {
         en: "replaced by change set {0}",
         es: "reemplazado por el conjunto de cambios {0}"
     )
-    static let approvalOrphansSchedule = Phrase(
+    static let orphansSchedule = Phrase(
         en:
             "with this, flag {0} would not follow change set {1}, which edits segment {2}: cancel that schedule and make it again afterwards, or wait until it has run",
         es:

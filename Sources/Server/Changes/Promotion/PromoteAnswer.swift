@@ -29,7 +29,9 @@ extension PromoteRequest: ChangeSetRequest {
         guard self.from != self.to else { throw .invalid(.sameEnvironment(promotion.source)) }
         guard !self.flags.isEmpty else { throw .invalid(.nothingToPromote) }
         for key in self.flags { try promotion.addFlag(FlagKey(key)) }
-        try promotion.checkBlocklists()
+        try promotion.checkBlocklists(
+            at: try ScheduledTime(self.terms.at, of: self.organization, in: present)?.time
+        )
         promotion.summarize(isLater: self.terms.isLater)
         return promotion.draft
     }

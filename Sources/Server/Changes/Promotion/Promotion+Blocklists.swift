@@ -8,7 +8,9 @@ internal import Service
 
 extension Promotion {
     /// Refuses to lead a flag past the IDs of a segment for which it is off, unless the source has let them through.
-    func checkBlocklists() throws(Status) {
+    ///
+    /// - Parameter time: that of the promotion; `nil` is now.
+    func checkBlocklists(at time: Timestamp?) throws(Status) {
         guard !self.included.contains(.rules) else { return }
         let store = self.context.store
         let source = SegmentIndex { [place = self.source] in store.segment(place, $0) }
@@ -24,11 +26,13 @@ extension Promotion {
             )
         }
         var known: Set<SegmentBypass> = []
+        var all: [(FlagKey, SegmentBypass)] = []
         for (flag, wanted) in self.changed {
             let reach = SegmentReach(of: wanted, in: after)
             for bypass in SegmentBypass.all(from: SegmentReach(of: flag, in: after.base), to: reach)
-            where bypass.isStop && bypass.lead?.hasNewRule != true && known.insert(bypass).inserted
-            {
+            where known.insert(bypass).inserted {
+                all.append((flag.key, bypass))
+                guard bypass.isStop, bypass.lead?.hasNewRule != true else { continue }
                 let others = reach.stopping.subtracting([bypass.key])
                 let passed = bypass.entries(.added, in: after).filter { id in
                     !source.ids(of: bypass.key).contains(id)
@@ -42,6 +46,9 @@ extension Promotion {
                     )
                 )
             }
+        }
+        try Status.refusing { () throws(Refusal) in
+            try store.checkScheduledIDs(in: self.target, after: time, passing: (after, all))
         }
     }
 
