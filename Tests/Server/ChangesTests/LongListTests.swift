@@ -138,6 +138,15 @@ struct LongListTests {
         #expect(statuses == [412, 200])
     }
 
+    @Test(arguments: Self.sizes) func aReadWithAllButOneIDRemovesThat(size: Int) throws {
+        try self.apply(Self.ids(size))
+        let (path, rest) = ("\(Acme.production)/segments/beta", Self.ids(size).dropFirst())
+        let body = try self.admin.get(path).merging(["included": JSON(rest.map { "\($0)" })])
+        try self.admin.send("PUT", path, body)
+        #expect(try self.admin.run("segment get beta")["included"].array.count == rest.count)
+        #expect(try self.included() == Set(rest))
+    }
+
     @Test(arguments: Self.sizes) func aReadUnderAnotherKeyIsACopy(size: Int) throws {
         try self.apply(Self.ids(size))
         let path = "\(Acme.production)/segments"

@@ -127,6 +127,41 @@ struct SourceIncidentTests {
         #expect(try self.served("a", "b", "z") == [true, false, false])
     }
 
+    @Test(
+        arguments: [("add", "remove", "c", "a, b, c, d"), ("remove", "add", "b", "a, d")],
+        [1, 2]
+    )
+    func aRerunReversesNoEditOfDriftThatTheFilesHaveTaken(
+        edit: (first: String, second: String, id: String, files: String),
+        reruns: Int
+    ) throws {
+        try self.commit()
+        try self.support.run("segment \(edit.first) pilots \(edit.id)")
+        var id = try self.commit("--propose", pilots: edit.files).json["change_set"]
+        try self.support.run("segment \(edit.second) pilots \(edit.id)")
+        for _ in 1...reruns {
+            id = try self.commit("--propose", pilots: edit.files).json["change_set"]
+        }
+        try self.approve(id)
+        #expect(try self.served(edit.id, "d") == [edit.second == "add", true])
+    }
+
+    @Test func theRevertOfAProposalLeavesTheDriftThatItHadTaken() throws {
+        try self.commit()
+        try self.support.run("segment add pilots c")
+        try self.commit("--propose", pilots: "a, b, c, d")
+        #expect(try self.commit("--propose").json["state"] == "unchanged")
+        #expect(try self.served("c", "d") == [true, false])
+    }
+
+    @Test func aNewExportIsMergedWithLaterEditsOfOtherIDs() throws {
+        try self.commit()
+        let file = try self.admin.output("export -o table").replacing(/\bb\b/, with: "d")
+        try self.support.run("segment add pilots c")
+        try self.git.command("apply -f - --source git", input: file)
+        #expect(try self.served("b", "c", "d") == [false, true, true])
+    }
+
     @Test func anApprovalOrphansNoSchedule() throws {
         try self.commit()
         try self.demandApprovals()

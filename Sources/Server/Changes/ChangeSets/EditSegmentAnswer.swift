@@ -84,6 +84,11 @@ extension EditSegmentRequest: ChangeSetRequest {
         if let list, segment.attribute.isEmpty, IDList.namesCompanies(list.heading) {
             draft.warnings.append(.companiesAsUsers(self.key, list.heading))
         }
+        if let list, attribute == "company",
+            ["user", "usuario"].contains(where: list.heading.lowercased().contains)
+        {
+            draft.warnings.append(.usersAsCompanies(self.key, list.heading))
+        }
         draft.warnings += list?.warnings ?? []
         draft.reminders = try self.reminders(about: seen, besides: made, in: present)
         return draft

@@ -46,7 +46,7 @@ struct FieldSearch {
             self.storedInRules.append(Flag.Field.targets.rawValue)
         }
         guard !self.storedInRules.isEmpty else { return }
-        let differing = ObjectFields(form.arranging(flag).definition.document).differing(
+        let differing = ObjectFields(form.listing(flag).definition.document).differing(
             from: self.wanted
         )
         self.open.formUnion(differing.intersection(self.storedInRules))
@@ -124,7 +124,7 @@ struct FieldSearch {
             let (members, form) = self.history, let earlier = try? Flag(members: members)
         else { return false }
         let rest = earlier.without(Set(earlier.stops.keys).subtracting(file.stops.keys))
-        return ObjectFields(form.arranging(rest).definition.document)[name] == self.wanted[name]
+        return ObjectFields(form.listing(rest).definition.document)[name] == self.wanted[name]
     }
 
     /// Protects a list that people have replaced, if the users of the file's list had a smaller share then.
@@ -152,7 +152,7 @@ struct FieldSearch {
             guard hasRules, document != .null, let flag = try? Flag(members: members) else {
                 return document
             }
-            let arranged = form.arranging(flag).document
+            let arranged = form.listing(flag).document
             var fields = document.fields
             for field in FlagMerge.recipientFields.inOrder {
                 fields[field.rawValue] = arranged[field.rawValue]

@@ -51,6 +51,11 @@ extension Phrase {
         es:
             "el segmento {0} contiene usuarios, pero la columna es '{1}': pon las empresas en un segmento nuevo"
     )
+    static let usersAsCompanies = Phrase(
+        en: "segment {0} lists companies, but the column is '{1}': put users into a new segment",
+        es:
+            "el segmento {0} contiene empresas, pero la columna es '{1}': pon los usuarios en un segmento nuevo"
+    )
     static let addressesAsUsers = Phrase(
         en:
             "these addresses are compared with the user's ID; if contexts have them as 'email', undo this and use that attribute (--attribute email)",

@@ -27,10 +27,9 @@ extension WriteRequest {
         else { return nil }
         let (key, lookup) = (self.part.object.subject, { context.store.segment(place, $0) })
         var (wanted, replaced) = (self.command, lookup(key)?.joined(lookup))
-        // A read over HTTP has the rule of the parts in place of the IDs, which then stay as they are.
         if case .putSegment(_, let segment) = wanted, segment.namesParts, let known = lookup(key) {
             let parts = known.definition.parts(lookup).map(\.definition)
-            (wanted, replaced) = (.putSegment(place, segment.joined(with: parts)), known)
+            (wanted, replaced) = (.putSegment(place, segment.editing(parts)), known)
         } else if case .putSegment(_, let segment) = wanted, let copy = segment.copying(lookup) {
             wanted = .putSegment(place, copy)
         }
@@ -54,6 +53,18 @@ extension WriteRequest {
 }
 
 extension SegmentDefinition {
+    /// The whole segment that an edited read means, which has the rule of some parts in place of their IDs.
+    ///
+    /// Its IDs are added to theirs, unless it repeats most of those and so states the list.
+    fileprivate func editing(_ parts: [SegmentDefinition]) -> SegmentDefinition {
+        let stored = parts.flatMap(\.included)
+        var segment = self
+        let known = IDSet(self.included.isEmpty ? [] : stored)
+        segment.included.removeAll(where: known.contains)
+        let repeated = self.included.count - segment.included.count
+        return 2 * repeated > stored.count ? self.joined(with: []) : segment.joined(with: parts)
+    }
+
     /// The segment with the IDs of another, whose read it repeats under its own key; `nil` if it does not.
     fileprivate func copying(_ lookup: (String) -> Segment?) -> SegmentDefinition? {
         guard let part = self.rules.last?.first?.texts.first, let key = Self.wholeKey(ofPart: part),

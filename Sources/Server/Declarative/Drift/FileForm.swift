@@ -22,6 +22,17 @@ package struct FileForm: Sendable {
         flag.targeting.rules.removeAll(where: \.isRolloutCondition)
         return flag
     }
+
+    /// The same, also if an audience has some lists of the rollout's group, and the rules have the others.
+    package func listing(_ stored: Flag) -> Flag {
+        var flag = self.arranging(stored)
+        guard self.hasAudience, flag.targeting.rules.contains(where: \.isRolloutCondition),
+            FlagGroups(flag).main.condition.audienceAndRest.rest.isEmpty
+        else { return flag }
+        flag.audience = flag.rolloutAudience
+        flag.targeting.rules.removeAll(where: \.isRolloutCondition)
+        return flag
+    }
 }
 
 extension Flag {

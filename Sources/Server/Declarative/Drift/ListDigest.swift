@@ -80,6 +80,19 @@ package struct ListDigest: Equatable, Sendable {
         return (ListElement.list(of: base), isContested)
     }
 
+    /// The list with those edits of a later version that another one has too.
+    func adopting(_ later: ListDigest, sharedWith other: ListDigest) -> ListDigest {
+        let (old, new) = (self.entries, later.entries)
+        let contents = [old, new, other.entries].map {
+            Dictionary($0.map { ($0.key, $0.content) }) { first, _ in first }
+        }
+        let entries = (old + new.filter { contents[0][$0.key] == nil }).compactMap { key, _ in
+            let isShared = contents[1][key] == contents[2][key]
+            return contents[isShared ? 1 : 0][key].map { key + $0 }
+        }
+        return ListDigest(text: entries.joined(separator: ","))
+    }
+
     private static let hashDigits = 12
 
     /// A hash that is short, and still unlikely to repeat among the elements of the longest list.

@@ -200,6 +200,7 @@ struct ObjectMerge {
             self.causes[name] = cause
         } else {
             self.written.insert(key)
+            self.record[adopted: key] = nil
         }
     }
 
@@ -210,7 +211,7 @@ struct ObjectMerge {
         _ isOwed: SourceMerge.IsOwed
     ) {
         guard let base, !self.overwrites, self.live[ObjectFields.existence] != nil else { return }
-        var lasts: [String: String?] = [:]
+        var lasts: [String: (hash: String?, list: ListDigest?)] = [:]
         for name in ObjectFields.listNames(of: self.object.kind) where self.causes[name] == nil {
             // The elements of a waiting set count as sent, unless that set must be sent again.
             let isSentAgain = base.sets[name].map {
@@ -218,13 +219,19 @@ struct ObjectMerge {
                     && isOwed($0, self.object, base.contestable(name))
             }
             let last = isSentAgain == true ? base.earlier[name] : base.hashes[name]
-            if last != self.record.hashes[name], last != SourceRecord.hash(of: name, in: self.live)
-            {
-                lasts[name] = .some(last)
+            guard last != self.record.hashes[name] else { continue }
+            let earlier = base.list(hashed: last)
+            var list = earlier
+            // An edit that the set did not have to write is not owed, so others can have reversed it since.
+            if isSentAgain == true, let adopted = base[adopted: name] {
+                list = self.adopting(name, in: earlier, sharedWith: adopted)
+            }
+            if list != earlier || last != SourceRecord.hash(of: name, in: self.live) {
+                lasts[name] = (last, list)
             }
         }
         let isOwn = { [view = self.view] (name: String) in view?.ignores(name) != true }
-        let digests = lasts.filter { isOwn($0.key) }.compactMapValues(base.list)
+        let digests = lasts.filter { isOwn($0.key) }.compactMapValues(\.list)
         let (seen, wanted) = self.view?.versions(isForMerge: true) ?? (self.live, self.wanted)
         var live = seen
         // The last files can have had an override that the flag and a newer export store as a rule.
@@ -248,9 +255,16 @@ struct ObjectMerge {
         let result =
             (try? self.view?.fields(of: FlagDefinition(document: merge.document)))
             ?? ObjectFields(merge.document)
-        for name in digests.keys {
+        for (name, digest) in digests {
             if result[name] != self.wanted[name] { self.causes[name] = .merged }
-            self.record.earlier[name] = lasts[name] ?? nil
+            self.record.earlier[name] = lasts[name]?.hash
+            let adopted = self.adopting(
+                name,
+                in: digest,
+                sharedWith: ListDigest(of: self.live.lists[name] ?? [])
+            )
+            self.record[adopted: name] =
+                adopted == base.list(hashed: lasts[name]?.hash) ? nil : adopted
             self.written.insert(name)
         }
         self.contested.removeAll { digests[$0] != nil }
@@ -258,6 +272,21 @@ struct ObjectMerge {
         self.warnings.append(
             .elementChangedOnBothSides(self.object.phrase(naming: merge.contested))
         )
+    }
+
+    /// An earlier version of a list, with those edits of the files that another version has too.
+    private func adopting(
+        _ name: String,
+        in earlier: ListDigest?,
+        sharedWith other: ListDigest
+    ) -> ListDigest? {
+        guard let earlier, let file = self.record.list(hashed: self.record.hashes[name]) else {
+            return earlier
+        }
+        let result = earlier.adopting(file, sharedWith: other)
+        // An empty audience has not lost its entries, but means everybody.
+        let isForEverybody = [earlier, file, other, result].contains { $0.text.isEmpty }
+        return isForEverybody && ObjectFields.audienceNames.contains(name) ? earlier : result
     }
 
     /// Reports the end of an audience that rules store as a group, which only a merge could write.

@@ -129,13 +129,14 @@ struct SourceRecord: Equatable, Sendable {
         self.stages = self.stages.filter { self.sets[$0.key] != nil }
         let used = Set(self.hashes.values)
             .union(self.sets.keys.flatMap(self.allStages).compactMap(\.earlier))
+            .union(self.sets.keys.map(Self.adoptionKey))
         self.lists = self.lists.filter { used.contains($0.key) }
     }
 
     /// The documents of its resources, by name.
     ///
     /// `fields` has `KEY:HASH:SET:EARLIER` for each field, and then `:SET:EARLIER` for each of its stages. A field ends
-    /// after its first set if the rest is empty. `lists` has `HASH:DIGEST` for each list.
+    /// after its first set if the rest is empty. `lists` has `HASH:DIGEST` for each list, and `+KEY:DIGEST` for an adopted one.
     func documents(named name: String) -> [String: Value] {
         let fields = Set(self.hashes.keys).union(self.sets.keys).sorted().map { key in
             let stages = self.stages[key, default: []].map { ":\($0.set):\($0.earlier ?? "")" }
@@ -168,6 +169,14 @@ struct SourceRecord: Equatable, Sendable {
     func list(hashed hash: String?) -> ListDigest? {
         hash.map { self.lists[$0] } ?? ListDigest(of: [])
     }
+
+    /// The earlier version of a list with those edits that the cluster had already, and that its set thus lacks.
+    subscript(adopted name: String) -> ListDigest? {
+        get { self.lists[Self.adoptionKey(name)] }
+        set { self.lists[Self.adoptionKey(name)] = newValue }
+    }
+
+    private static func adoptionKey(_ name: String) -> String { "+\(name)" }
 
     /// The elements of a list in the last files, and before each set that was to change it.
     func versions(of name: String) -> [ListDigest] {

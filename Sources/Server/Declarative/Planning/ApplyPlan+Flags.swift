@@ -62,7 +62,7 @@ extension ApplyPlan {
             result = groups.stored()
         }
         // A file that does not state the groups means the audience as a command does.
-        if staying.contains(.rules) || keepsGroups {
+        if staying.contains(.rules) || keepsGroups || known.phase != nil {
             result.replaceMovedAudience(since: known.audience)
         }
         if !item.ignored.isDisjoint(with: Flag.listFields) {

@@ -65,7 +65,21 @@ extension Difference {
         if fields.contains(Flag.Field.salt.rawValue[...]) {
             fields.formUnion(Flag.experimentFields.map { $0.rawValue[...] })
         }
+        if let theirs = other.editedIDs, self.editedIDs?.isDisjoint(with: theirs) == true {
+            return false
+        }
         return self.fields.contains { $0.isEmpty || fields.contains($0) || fields.contains("") }
+    }
+
+    /// The IDs that a segment gains or loses, if that is all that changes.
+    private var editedIDs: Set<Value>? {
+        guard self.entries.count == 1, let entry = self.entries.first,
+            entry.path == ObjectFields.included
+        else { return nil }
+        let ids = Set(entry.before.arrayItems ?? []).symmetricDifference(
+            entry.after.arrayItems ?? []
+        )
+        return ids.isEmpty ? nil : ids
     }
 
     /// The members of the object that differ; an empty name stands for the whole object.

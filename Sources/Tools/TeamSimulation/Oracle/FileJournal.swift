@@ -32,9 +32,10 @@ struct FileJournal {
             }
             // Others can have made git's edit, among their own.
             let edited = self.entry.plans.symmetricDifference(self.earlierPlans.last ?? [])
+            let isOver = turn.done != nil || turn.answer?.body["state"] == "unchanged"
             let isMade = present.map {
                 $0 == self.entry.plans
-                    || turn.done != nil && !$0.isEmpty && !self.entry.plans.isEmpty
+                    || isOver && !$0.isEmpty && !self.entry.plans.isEmpty
                         && $0.symmetricDifference(self.entry.plans).isDisjoint(with: edited)
             }
             if isMade ?? true || turn.done != nil && turn.edited.contains(id) {
