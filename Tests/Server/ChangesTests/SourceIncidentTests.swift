@@ -146,6 +146,17 @@ struct SourceIncidentTests {
         #expect(try self.served(edit.id, "d") == [edit.second == "add", true])
     }
 
+    @Test func aRerunEndsNoBlockThatEarlierFilesHad() throws {
+        try self.commit(pilots: "a, z")
+        try self.support.run("segment remove blocked z")
+        try self.commit("--propose", pilots: "a, d, z", blocked: "")
+        try self.support.run("segment add blocked z")
+        try self.approve(
+            try self.commit("--propose", pilots: "a, d, z", blocked: "").json["change_set"]
+        )
+        #expect(try self.served("d", "z") == [true, false])
+    }
+
     @Test func theRevertOfAProposalLeavesTheDriftThatItHadTaken() throws {
         try self.commit()
         try self.support.run("segment add pilots c")

@@ -75,7 +75,11 @@ struct SourceRecord: Equatable, Sendable {
         // A node can fail between two pages.
         guard resource.unrecorded["checksum"] == .string(ListDigest.hash(text)) else { return }
         for entry in text.utf8.split(separator: UInt8(ascii: " ")) {
-            let parts = entry.split(separator: UInt8(ascii: ":"), maxSplits: 1).map {
+            let parts = entry.split(
+                separator: UInt8(ascii: ":"),
+                maxSplits: 1,
+                omittingEmptySubsequences: false
+            ).map {
                 String(decoding: $0, as: UTF8.self)
             }
             if parts.count == 2 { self.lists[parts[0]] = ListDigest(text: parts[1]) }
