@@ -57,6 +57,16 @@ struct SourceScheduleTests {
         #expect(answer["state"] == (text.isEmpty ? "unchanged" : "proposed"))
     }
 
+    @Test func aCommitLeavesItsAudienceToTheScheduleThatHasIt() throws {
+        var git = self.first
+        try git.merge("sale", ["target_plans": ["A", "B"]])
+        try git.merge("sale", ["target_plans": ["A"]], "--at 1h")
+        try git.merge("sale", ["target_plans": []], "--at 3h")
+        try git.merge("sale", ["target_plans": ["A"]])
+        self.wait()
+        #expect(try git.user.flag("sale")["target_plans"] == ["A"])
+    }
+
     @Test func aRevertCancelsTheSchedule() throws {
         var git = self.first
         let id = try git.merge("other", ["description": "new"], "--at 2d")["change_set"]

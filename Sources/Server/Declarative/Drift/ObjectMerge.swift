@@ -304,6 +304,7 @@ struct ObjectMerge {
     /// Notes what becomes of the lists of an edited object, for its schedules.
     private mutating func noteLists(of flag: Flag?) {
         guard self.edit != nil else { return }
+        for case (let name, .scheduled(let set)) in self.causes { self.edit?.awaited[name] = set }
         var (live, wanted) = (self.live, self.wanted)
         // A schedule has its lists in the stored form.
         if let change, self.view != nil {

@@ -37,7 +37,9 @@ package struct ScheduleAmendment: Sendable {
             if var edit = edits[object] {
                 // A flag that a schedule creates or restores does not follow the present lists.
                 if object.kind == .flag, old.first?.statedFields?.names == nil { edit.lists = [:] }
-                let carried = try old.map(edit.carried)
+                let carried = try old.map { command throws(FlagsError) in
+                    try edit.carried(into: command, of: stored.set.id)
+                }
                 let isOverruled = carried.contains(where: \.isOverruled)
                 let commands = carried.compactMap(\.0)
                 let whole = try edit.redefining(

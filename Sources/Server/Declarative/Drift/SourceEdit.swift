@@ -10,6 +10,8 @@ struct SourceEdit: Sendable {
     var hasGroups = false
     /// The lists whose elements are known, by name.
     var lists: [String: ListChange] = [:]
+    /// The schedules to which the files leave a value, by the name of its field.
+    var awaited: [String: Revision] = [:]
 
     /// The object that the file leads to.
     private var result: ObjectFields {
@@ -21,7 +23,11 @@ struct SourceEdit: Sendable {
     }
 
     /// A scheduled command with the edits of its lists, and whether they take an element from it; `nil` if nothing remains.
-    func carried(into command: Command) throws(FlagsError) -> (Command?, isOverruled: Bool) {
+    func carried(
+        into command: Command,
+        of set: Revision
+    ) throws(FlagsError) -> (Command?, isOverruled: Bool) {
+        let isAwaited = { (name: String) in self.awaited[name] == set }
         var isOverruled = false
         var settled: FieldSet<Flag.Field> = []
         // Rules can store the targets and overrides of the files, and the reverse.
@@ -31,6 +37,8 @@ struct SourceEdit: Sendable {
         func carrying(_ document: Value, _ isStated: (String) -> Bool) -> Value {
             var fields = document.fields
             for (name, change) in self.lists where isStated(name) {
+                let isAudience = ObjectFields.audienceNames.contains(name)
+                if isAudience, isAwaited(name) { continue }
                 let stated = document[name].arrayItems ?? []
                 var (list, loses) = change.carried(into: stated) { element in
                     element.id != nil && ids.contains(element.key)
@@ -38,7 +46,7 @@ struct SourceEdit: Sendable {
                             == true
                 }
                 // An empty audience means everybody, so the files' edit replaces the schedule's.
-                if ObjectFields.audienceNames.contains(name),
+                if isAudience,
                     !self.base.matches(name, in: self.file),
                     [stated, list, change.file, change.before].contains([])
                         || change.last.text.isEmpty
@@ -58,6 +66,7 @@ struct SourceEdit: Sendable {
         case .updateFlag(let place, let key, var old):
             // Its rules store the audience of earlier files as a group.
             if old.hasGroupRules || self.hasGroups && old.rules != nil,
+                !old.hasGroupRules || !isAwaited(Flag.Field.rules.rawValue),
                 ObjectFields.audienceNames.contains(where: { !self.base.matches($0, in: self.file) }
                 )
             {
