@@ -8840,7 +8840,7 @@ static const cgrpc_file files[] = {
         "\030CHANGE_SET_STATE_APPLIED\020\004\022\036\012"
         "\032CHANGE_SET_STATE_CANCELLED\020\005\022\033\012"
         "\027CHANGE_SET_STATE_FAILED\020\006\032\000Bh\012"
-        "\020bandera.flags.v1B\017ChangeSetsProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\365\037\012"
+        "\020bandera.flags.v1B\017ChangeSetsProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\202 \012"
         "a\012"
         "\001\014\022\003\000\000\000\032W Change sets: changes of one organization that take effect together, at once or later.\012"
         "\012"
@@ -8955,8 +8955,8 @@ static const cgrpc_file files[] = {
         ">\012"
         "\004\004\000\002\033\022\003\000\000\000\0321 The keys of the first segments that it changes.\012"
         "\012"
-        "}\012"
-        "\004\004\000\002\034\022\003\000\000\000\032p With `first_created_at_ms`, the ID of that submission; 0 if a move has passed another schedule of its objects.\012"
+        "\211\001\012"
+        "\004\004\000\002\034\022\003\000\000\000\032| The ID of its first submission, before it was moved or taken over; 0 if a move has passed another schedule of its objects.\012"
         "\012"
         "3\012"
         "\002\004\001\022\003\000\000\000\032( An approval of a scheduled change set.\012"
@@ -9014,7 +9014,7 @@ static const cgrpc_file files[] = {
         "K\012"
         "\004\004\003\002\010\022\003\000\000\000\032> The first ID of a segment for which the two do the opposite.\012"
         "b\006proto3",
-        6027,
+        6040,
     },
     {
         "bandera/client/v1/changes.proto",

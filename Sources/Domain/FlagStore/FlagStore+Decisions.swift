@@ -57,7 +57,6 @@ extension FlagStore {
             throw Refusal(code: .stale, message: .proposalStale(change, id))
         }
         for place in self.places(of: before) { try stamp.authority.demand(.release, in: place) }
-        if let stored = self.changeSet(of: before) { try self.checkScheduledIDs(against: stored) }
         let needed = self.approvalsNeeded(for: before)
         after = self.recounted(after)
         if !self.canConfirm(after, stamp) {
@@ -133,6 +132,7 @@ extension FlagStore {
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
         if let stored = self.changeSet(of: proposal) {
+            try self.checkScheduledIDs(against: stored)
             return try self.adopt(stored, approvedAs: proposal, stamp)
         }
         var author = try self.stamp(

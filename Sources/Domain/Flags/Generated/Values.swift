@@ -2073,8 +2073,8 @@ package struct ChangeSet: Hashable, Sendable {
     package var listCounts: [ChangeTally]
     /// The keys of the first segments that it changes.
     package var segments: [String]
-    /// With `first_created_at_ms`, the ID of that submission; 0 if a move has passed another
-    /// schedule of its objects.
+    /// The ID of its first submission, before it was moved or taken over; 0 if a move has
+    /// passed another schedule of its objects.
     package var firstID: Revision
 
     package init(

@@ -66,7 +66,6 @@ struct SourceEdit: Sendable {
         case .updateFlag(let place, let key, var old):
             // Its rules store the audience of earlier files as a group.
             if old.hasGroupRules || self.hasGroups && old.rules != nil,
-                !old.hasGroupRules || !isAwaited(Flag.Field.rules.rawValue),
                 ObjectFields.audienceNames.contains(where: { !self.base.matches($0, in: self.file) }
                 )
             {

@@ -185,7 +185,7 @@ struct  Bandera__Flags__V1__ChangeSet
   size_t n_segments;
   ProtobufCBinaryData *segments;
   /*
-   * With `first_created_at_ms`, the ID of that submission; 0 if a move has passed another schedule of its objects.
+   * The ID of its first submission, before it was moved or taken over; 0 if a move has passed another schedule of its objects.
    */
   uint64_t first_id;
   Bandera__Flags__V1__ChangeSet__ScheduledCase scheduled_case;
