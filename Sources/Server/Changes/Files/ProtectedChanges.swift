@@ -257,8 +257,11 @@ extension FlagStore {
         var flag = present
         patch.fill(&flag.definition)
         let (old, new) = (present.rolloutAudience, flag.rolloutAudience)
+        let (limits, _) = FlagGroups(flag).main.condition.audienceAndRest
         let stated = { (list: KeyPath<Audience, [String]>) in
-            let ids = new[keyPath: list]
+            // An entry of the audience that the rules keep out is not scheduled.
+            let limit = Set(limits[keyPath: list])
+            let ids = new[keyPath: list].filter { limit.isEmpty || limit.contains($0) }
             // A list that only moves to the rules has not changed.
             let isSame = ids == old[keyPath: list]
             return isSame && flag.audience[keyPath: list].isEmpty ? nil : ids
