@@ -22,23 +22,25 @@ package struct IDList: Equatable, Sendable {
             + [self.doubt?.placed, self.rival.map { .otherColumn($0) }].compactMap(\.self)
     }
 
+    private static let mail = ["email", "email address", "mail", "correo", "correo electrónico"]
+
     /// The usual headings of the values of an attribute; an earlier one is preferred.
     private static func headings(for attribute: String) -> [String] {
         let general = ["id", "identifier", "identificador", "key", "clave"]
-        let mail = ["email", "email address", "mail", "correo", "correo electrónico"]
         switch attribute {
         case "", Flag.targetingKeyName:
             let own = [
                 Flag.targetingKeyName, "user id", "id usuario", "id de usuario", "id del usuario",
+                "user uuid",
             ]
             let others = [
                 "uid", "uuid", "customer id", "id cliente", "user", "username", "usuario",
                 "customer", "cliente", "account", "cuenta", "account id", "client id", "member id",
                 "person id", "distinct id", "external id",
             ]
-            return own + general + others + mail
+            return own + general + others + Self.mail
         case "company": return CompanySheet.columns.prefix(2).flatMap { $0.aliases + [$0.name] }
-        case "email": return mail
+        case "email": return Self.mail
         default: return [attribute] + general
         }
     }
@@ -50,6 +52,11 @@ package struct IDList: Equatable, Sendable {
             "empresas",
         ]
         .map(SheetColumn.folded).contains(SheetColumn.folded(heading))
+    }
+
+    /// Whether a heading mentions users.
+    package static func namesUsers(_ heading: String) -> Bool {
+        ["user", "usuario"].contains(where: heading.lowercased().contains)
     }
 
     /// Reads a file.
@@ -85,11 +92,14 @@ package struct IDList: Equatable, Sendable {
                 try self.readColumn(header.column, of: rows[header.row...])
                 var others = rows[header.row].cells
                 others.remove(at: header.column)
-                let hasNames =
-                    column.isEmpty && Self.rank(of: self.heading, among: ["name", "nombre"]) != nil
+                let isSubstitute = column.isEmpty && Self.isSubstitute(self.heading, for: attribute)
+                // A table usually begins with the ID of its rows.
+                if isSubstitute, others.prefix(header.column).contains(where: Self.endsInID) {
+                    throw Self.problem(ofColumnsIn: rows[header.row])
+                }
                 self.rival = others.first { heading in
                     Self.endsInID(heading)
-                        && (hasNames || Self.rank(of: heading, among: names) != nil)
+                        && (isSubstitute || Self.rank(of: heading, among: names) != nil)
                 }
                 if column.isEmpty,
                     source.hiddenColumns.contains(where: { $0.contains(header.column) })
@@ -110,9 +120,24 @@ package struct IDList: Equatable, Sendable {
         guard !self.ids.isEmpty else { throw SheetProblem(self.origin.warnings.first ?? .noIDs) }
     }
 
+    /// Whether a heading is that of addresses, accounts or names, which are read for lack of a known column of IDs.
+    private static func isSubstitute(_ heading: String, for attribute: String) -> Bool {
+        guard attribute != "company" else {
+            return ["name", "nombre"].contains(where: heading.lowercased().contains)
+        }
+        return ["", Flag.targetingKeyName].contains(attribute)
+            && Self.rank(of: heading, among: Self.mail + ["account", "account id", "cuenta"]) != nil
+    }
+
+    /// The refusal of a table in which no column is clearly that of the IDs.
+    private static func problem(ofColumnsIn header: SheetRow) -> SheetProblem {
+        let names = Self.filled(header).prefix(12).map { "'\($0.prefix(40))'" }
+        return SheetProblem(.whichColumn(names.joined(separator: ", ")))
+    }
+
     /// Whether a name ends with the word ID, as `distinct_id` and `accountId` do.
     private static func endsInID(_ name: String) -> Bool {
-        ["_id", "-id", " id", ".id"].contains(where: name.lowercased().hasSuffix)
+        ["_id", "-id", " id", ".id", "_uuid", " uuid"].contains(where: name.lowercased().hasSuffix)
             || ["Id", "ID"].contains(where: name.hasSuffix)
                 && name.dropLast(2).allSatisfy(\.isLetter)
                 && name.dropLast(2).last?.isLowercase == true
@@ -184,8 +209,12 @@ package struct IDList: Equatable, Sendable {
         )
         var (rows, cells): ([SheetRow], Int) = ([], 0)
         while let row = try reader.next() {
+            // A name can begin like a comment, before the column of IDs.
+            lazy var isRecord = rows.prefix(SheetLimits.headerRowsMax).contains {
+                $0.cells.count == row.cells.count && Self.column(in: $0, names) ?? 0 > 0
+            }
             guard !row.isEmpty,
-                !row.isComment || rows.isEmpty && Self.column(in: row, names) != nil
+                !row.isComment || rows.isEmpty && Self.column(in: row, names) != nil || isRecord
             else { continue }
             cells += row.cells.count
             guard rows.count < SheetLimits.rowsMax + SheetLimits.headerRowsMax else {
@@ -266,6 +295,10 @@ package struct IDList: Equatable, Sendable {
         // Exports that were joined repeat their header.
         for index in rows.indices.dropFirst() where rows[index].cells != header {
             let row = rows[index]
+            guard !row.isComment else {
+                self.doubt = self.doubt ?? SheetProblem(.rowOrComment, row: row.number)
+                continue
+            }
             // An unquoted separator in a name moves the later cells.
             if column > 0, self.origin.sheet == nil,
                 row.cells.dropFirst(header.count).contains(where: { !$0.isEmpty })
@@ -296,11 +329,10 @@ package struct IDList: Equatable, Sendable {
     private mutating func readAll(_ rows: [SheetRow], startsWithHeader: Bool) throws(SheetProblem) {
         let count = Self.titles(of: rows)
         guard count != nil || rows.count == 1 && !startsWithHeader else {
-            let widest =
-                rows.prefix(SheetLimits.headerRowsMax).map(Self.filled).max { $0.count < $1.count }
-                ?? []
-            let names = widest.prefix(12).map { "'\($0.prefix(40))'" }
-            throw SheetProblem(.whichColumn(names.joined(separator: ", ")))
+            let widest = rows.prefix(SheetLimits.headerRowsMax).max {
+                Self.filled($0).count < Self.filled($1).count
+            }
+            throw Self.problem(ofColumnsIn: widest ?? SheetRow(number: 1, cells: []))
         }
         let cells = count == nil ? [] : rows.map { Self.filled($0)[0] }
         var titles = count ?? 0

@@ -40,7 +40,8 @@ struct IDListTests {
         "id|name\nana|Ana\nluis|Luis",
         "┌──────┐\n│ who  │\n├──────┤\n│ ana  │\n│ luis │\n└──────┘\n",
         "SET\n who\n-----\n ana\n luis\n", "distinct_id\nana\nluis", "tenantId\nana\nluis",
-        "account_id,email\nana,a@x\nluis,l@x", "0\nana\nluis", "id,n\nana,1\nid,n\nluis,2",
+        "account_id,email\nana,a@x\nluis,l@x", "User UUID,Email\nana,a@x\nluis,l@x", "0\nana\nluis",
+        "id,n\nana,1\nid,n\nluis,2",
         "who\n---\nana\nluis\n\n(2 rows affected)\n\nCompletion time: 2027-01-04T10:11:12\n",
         "BEGIN\n who\n-----\n ana\n luis\n(2 rows)\n\nCOMMIT\nshop=# ",
         "+------+\n| who  |\n|------|\n| ana  |\n| luis |\n+------+\n2 Row(s) produced. Time: 1s\nsql>",
@@ -70,6 +71,25 @@ struct IDListTests {
             #"id\#nauth0|1\#n-100123\#n+5215512345678\#n{6F96-FF}\#nACME\ana\#no'hara@x.example\#nñandú"#
         #expect(try IDList(Array(ids.utf8)).doubt == nil)
         #expect(try IDList(Array("\"Acme, Inc.\"\nHooli".utf8), attribute: "company").doubt == nil)
+    }
+
+    @Test(arguments: [
+        ("Contact ID", "Email", ""), ("Contact ID", "Account ID", ""),
+        ("Account ID", "Name", "company"),
+    ])
+    func addressesAndNamesDoNotPassAColumnOfIDs(id: String, other: String, attribute: String) throws
+    {
+        let problem = #expect(throws: SheetProblem.self) {
+            try self.ids("\(id),\(other)\n1,a@x", of: attribute)
+        }
+        #expect(problem?.placed.english.contains("'\(id)', '\(other)'") == true)
+        let list = try IDList(Array("\(other),\(id)\na@x,1".utf8), attribute: attribute)
+        #expect(list.warnings.map(\.english).joined().contains("'\(id)' was not read"))
+    }
+
+    @Test func aRowThatBeginsLikeACommentIsNamed() throws {
+        let list = try IDList(Array("Name,User ID\nAna,u1\n# 1 Plumbing,u2".utf8))
+        #expect(list.ids == ["u1"] && list.doubt?.row == 3)
     }
 
     @Test func anotherColumnOfIDsIsNamed() throws {

@@ -224,6 +224,10 @@ extension Phrase {
             "'{0}' does not look like an ID: if it is none, remove such rows; if it is one, send a JSON list",
         es: "'{0}' no parece un ID: si no lo es, quita esas filas; si lo es, envía una lista JSON"
     )
+    static let rowOrComment = Phrase(
+        en: "the row begins like a comment, and was not read: delete it, or change its first cell",
+        es: "la fila empieza como un comentario y no se leyó: bórrala o cambia su primera celda"
+    )
     static let otherColumn = Phrase(
         en: "the column '{0}' was not read: to choose another column, name it (--column)",
         es: "no se leyó la columna '{0}': para elegir otra columna, indícala (--column)"
