@@ -46,12 +46,17 @@ extension FlagGroups {
         }
     }
 
-    /// The lists that the steps of a release replace: those of the main group, or else those of the flag's audience.
+    /// The lists of the users who reach the rollout, whether the main group has them, the flag's audience, or both.
     package var rolloutAudience: Audience {
         get {
             var audience = self.main.condition.audienceAndRest.audience
             for (_, list) in Audience.fields where !self.flag.audience[keyPath: list].isEmpty {
-                audience[keyPath: list] = self.flag.audience[keyPath: list]
+                let (outer, inner) = (
+                    self.flag.audience[keyPath: list], Set(audience[keyPath: list])
+                )
+                // No list stands for nobody.
+                let both = outer.filter(inner.contains)
+                audience[keyPath: list] = both.isEmpty ? outer : both
             }
             return audience
         }
@@ -61,11 +66,14 @@ extension FlagGroups {
             // An audience would limit the lists that an exception has turned into rules.
             let hasLists = self.ownRules.contains(where: \.isMovedList)
             let hasGroups = !old.isEmpty || !self.others.isEmpty || hasLists
-            for (_, list) in Audience.fields {
+            let present = self.rolloutAudience
+            for (_, list) in Audience.fields where newValue[keyPath: list] != present[keyPath: list]
+            {
                 if self.flag.audience[keyPath: list].isEmpty, hasGroups {
                     own[keyPath: list] = newValue[keyPath: list]
                 } else {
                     self.flag.audience[keyPath: list] = newValue[keyPath: list]
+                    own[keyPath: list] = []
                 }
             }
             if own != listed { self.setMainCondition(own.clauses + rest) }
