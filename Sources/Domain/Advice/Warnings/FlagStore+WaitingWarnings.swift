@@ -190,10 +190,17 @@ extension FlagStore {
         guard let ended = self.changeSet(endedBy: command),
             reader.mayRead(ended)
         else { return [] }
-        return self.dependents(of: ended).map {
-            let warning: Phrase = $0.mustStop ? .stopsSchedule : .plannedOnIt
-            return warning($0.set.name(show: show), $0.object.phrase)
-        }
+        let (owner, next) = (ended.set.organization, self.dependents(of: ended))
+        let stopped = next.filter(\.mustStop).map(\.set.id)
+        let inTurn = self.dependents(stoppedWith: stopped, of: owner).sorted { $0.key < $1.key }
+            .compactMap { id, object in
+                self.changeSet(id, of: owner).map { (set: $0.set, object: object, mustStop: true) }
+            }.filter { !stopped.contains($0.set.id) }
+        return (next.filter { later in !inTurn.contains { $0.set.id == later.set.id } } + inTurn)
+            .map {
+                let warning: Phrase = $0.mustStop ? .stopsSchedule : .plannedOnIt
+                return warning($0.set.name(show: show), $0.object.phrase)
+            }
     }
 
     /// Warnings about the schedules that were planned on some stopped ones, and run without them.

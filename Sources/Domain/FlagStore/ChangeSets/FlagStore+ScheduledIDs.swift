@@ -6,16 +6,22 @@ extension FlagStore {
     ///
     /// - Parameters:
     ///   - time: that of the change; `nil` is now.
+    ///   - id: that of its set, which decides the order within one time; `nil` for a new set.
     ///   - passing: the segments after it, and the ways in which its flags pass them.
     package func checkScheduledIDs(
         in place: EnvironmentID,
         after time: Timestamp?,
+        id: Revision? = nil,
         passing: @autoclosure () -> (after: SegmentIndex, flags: [(FlagKey, SegmentBypass)])
     ) throws(Refusal) {
+        func isLater(_ set: ChangeSet) -> Bool {
+            guard let time, let at = set.at else { return true }
+            return (at, set.id) > (time, id ?? set.id)
+        }
         let patches = self.schedules(of: place.organization).filter { stored in
             stored.set.state == .scheduled && stored.isSegmentPatch
                 && stored.parts.first?.place == place
-                && time.flatMap { time in stored.set.at.map { $0 > time } } != false
+                && isLater(stored.set)
         }
         guard !patches.isEmpty else { return }
         let (after, flags) = passing()
@@ -43,6 +49,7 @@ extension FlagStore {
             try self.checkScheduledIDs(
                 in: place,
                 after: stored.set.at,
+                id: stored.set.id,
                 passing: self.bypasses(in: place, after: stored)
             )
         }

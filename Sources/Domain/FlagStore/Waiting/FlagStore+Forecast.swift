@@ -254,6 +254,10 @@ extension [Effect] {
         for effect in self {
             switch effect {
             case .member, .memberRemoved, .token, .environment, .organization: return nil
+            // Its approval keeps files and promotions from dropping its list.
+            case .changeSet(let set)
+            where set.state == .scheduled && set.source == ChangeSet.listSource:
+                return nil
             case .flag(let row):
                 objects.formUnion(
                     ChangePart(.createFlag(row.environment, row.after.definition)).objectsRead
