@@ -7315,7 +7315,7 @@ static const cgrpc_file files[] = {
         "\023EvaluateAllResponse\022\034\012"
         "\010revision\030\001 \001(\004B\000R\010revision\022-\012"
         "\006values\030\002 \003(\0132\025.bandera.v1.FlagValueR\006values\022\026\012"
-        "\005stale\030\003 \001(\010B\000R\005stale:\000\042\317\001\012"
+        "\005stale\030\003 \001(\010B\000R\005stale:\000\042\347\001\012"
         "\017SegmentsRequest\022A\012"
         "\013environment\030\001 \001(\0132\037.bandera.flags.v1.EnvironmentIdR\013environment\022\033\012"
         "\010at_least\030\002 \001(\004B\000R\007atLeast\022\026\012"
@@ -7323,7 +7323,8 @@ static const cgrpc_file files[] = {
         "\003key\030\004 \001(\011B\000R\003key\022\026\012"
         "\005limit\030\005 \001(\015"
         "B\000R\005limit\022\030\012"
-        "\006search\030\006 \001(\011B\000R\006search\042\206\001\012"
+        "\006search\030\006 \001(\011B\000R\006search\022\026\012"
+        "\005whole\030\007 \001(\010B\000R\005whole\042\206\001\012"
         "\020SegmentsResponse\022\034\012"
         "\010revision\030\001 \001(\004B\000R\010revision\0227\012"
         "\010segments\030\002 \003(\0132\031.bandera.flags.v1.SegmentB\000R\010segments\022\033\012"
@@ -7403,7 +7404,7 @@ static const cgrpc_file files[] = {
         "\012"
         "bandera.v1B\012"
         "ReadsProtoP\001Z1bandera.example/proto/bandera/client/v1;banderav1\252\002\012"
-        "Bandera.V1J\214C\012"
+        "Bandera.V1J\353C\012"
         "k\012"
         "\001\014\022\003\000\000\000\032a The messages of the service `Flags` that read and evaluate flags, segments and code references.\012"
         "\012"
@@ -7628,6 +7629,9 @@ static const cgrpc_file files[] = {
         "e\012"
         "\004\004\010\002\005\022\003\000\000\000\032X Only segments with all these words in their key or name. Case and accents are ignored.\012"
         "\012"
+        "]\012"
+        "\004\004\010\002\006\022\003\000\000\000\032P Give each segment all its IDs, and leave out the parts that store a long list.\012"
+        "\012"
         "E\012"
         "\002\004\011\022\003\000\000\000\032: A page of the segments of an environment, sorted by key.\012"
         "\012"
@@ -7813,7 +7817,7 @@ static const cgrpc_file files[] = {
         ",\012"
         "\004\004\025\002\002\022\003\000\000\000\032\037 Whether another page follows.\012"
         "b\006proto3",
-        13075,
+        13194,
     },
     {
         "bandera/client/v1/releases.proto",
@@ -8771,7 +8775,7 @@ static const cgrpc_file files[] = {
         "bandera.flags.v1.ChangeTally "
         "bandera.flags.v1.ChangeConflict ",
         "\012"
-        "!bandera/flags/v1/changesets.proto\022\020bandera.flags.v1\042\276\010\012"
+        "!bandera/flags/v1/changesets.proto\022\020bandera.flags.v1\042\374\010\012"
         "\011ChangeSet\022\020\012"
         "\002id\030\001 \001(\004B\000R\002id\022\042\012"
         "\014organization\030\002 \001(\011R\014organization\0226\012"
@@ -8808,7 +8812,8 @@ static const cgrpc_file files[] = {
         "\013list_counts\030\033 \003(\0132\035.bandera.flags.v1.ChangeTallyB\000R\012"
         "listCounts\022\034\012"
         "\010segments\030\034 \003(\011B\000R\010segments\022\033\012"
-        "\010first_id\030\035 \001(\004B\000R\007firstId:\000B\013\012"
+        "\010first_id\030\035 \001(\004B\000R\007firstId\022<\012"
+        "\011id_counts\030\036 \003(\0132\035.bandera.flags.v1.ChangeTallyB\000R\010idCounts:\000B\013\012"
         "\011scheduledB\012"
         "\012"
         "\010finished\042Y\012"
@@ -8840,7 +8845,7 @@ static const cgrpc_file files[] = {
         "\030CHANGE_SET_STATE_APPLIED\020\004\022\036\012"
         "\032CHANGE_SET_STATE_CANCELLED\020\005\022\033\012"
         "\027CHANGE_SET_STATE_FAILED\020\006\032\000Bh\012"
-        "\020bandera.flags.v1B\017ChangeSetsProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\202 \012"
+        "\020bandera.flags.v1B\017ChangeSetsProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\352 \012"
         "a\012"
         "\001\014\022\003\000\000\000\032W Change sets: changes of one organization that take effect together, at once or later.\012"
         "\012"
@@ -8958,6 +8963,9 @@ static const cgrpc_file files[] = {
         "\211\001\012"
         "\004\004\000\002\034\022\003\000\000\000\032| The ID of its first submission, before it was moved or taken over; 0 if a move has passed another schedule of its objects.\012"
         "\012"
+        "f\012"
+        "\004\004\000\002\035\022\003\000\000\000\032Y In a list of sets, the number of IDs that a waiting edit of a segment adds and removes.\012"
+        "\012"
         "3\012"
         "\002\004\001\022\003\000\000\000\032( An approval of a scheduled change set.\012"
         "\012"
@@ -9014,7 +9022,7 @@ static const cgrpc_file files[] = {
         "K\012"
         "\004\004\003\002\010\022\003\000\000\000\032> The first ID of a segment for which the two do the opposite.\012"
         "b\006proto3",
-        6040,
+        6206,
     },
     {
         "bandera/client/v1/changes.proto",

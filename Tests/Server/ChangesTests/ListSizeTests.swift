@@ -172,7 +172,11 @@ struct ListSizeTests {
         let user = try Copy(ballast: ballast).author
         try user.run("segment add beta a b c d --at 1h")
         try user.run("segment add beta e f")
-        #expect(try user.output("schedule list -o table").contains("put 1 segment"))
+        #expect(try user.output("schedule list -o table").contains("add 4 IDs: beta"))
+        #expect(
+            try user.output("schedule list --finished -o table").firstMatch(of: /\d segments/)
+                == nil
+        )
         #expect(try user.output("audit -o table").firstMatch(of: /segment \((?!1\))/) == nil)
     }
 

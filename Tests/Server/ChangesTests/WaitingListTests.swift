@@ -160,7 +160,16 @@ struct WaitingListTests {
         }
         #expect(counts == [0, 0, 1])
         #expect(try self.admin.command("segment add beta a --only --yes").error.contains("add d"))
-        #expect(try self.admin.output("schedule list -o table").contains("put 1 segment: beta"))
+    }
+
+    @Test func theListOfSchedulesTellsAdditionsFromRemovals() throws {
+        try self.admin.run("segment add beta c d --at 1h")
+        try self.admin.run("segment remove beta a --at 2h")
+        let table = try self.admin.output("schedule list -o table")
+        #expect(
+            table.contains("add 2 IDs: beta") && table.contains("remove 1 ID: beta"),
+            "\(table)"
+        )
     }
 
     @Test func aMovePastTheEditThatKeepsAnIDSaysSo() throws {

@@ -25,6 +25,13 @@ extension SegmentPatch {
     /// The number of its IDs.
     package var count: Int { self.added.count + self.removed.count }
 
+    /// The numbers of the IDs that it adds and removes.
+    package var tallies: [ChangeTally] {
+        [("add", self.added), ("remove", self.removed)].filter { !$1.isEmpty }.map {
+            ChangeTally(action: $0, kind: "ID", count: .init($1.count))
+        }
+    }
+
     fileprivate var isRemoval: Bool { self.added.isEmpty && !self.removed.isEmpty }
 
     /// The parts that store it, none of them larger than a segment.

@@ -2076,6 +2076,8 @@ package struct ChangeSet: Hashable, Sendable {
     /// The ID of its first submission, before it was moved or taken over; 0 if a move has
     /// passed another schedule of its objects.
     package var firstID: Revision
+    /// In a list of sets, the number of IDs that a waiting edit of a segment adds and removes.
+    package var idCounts: [ChangeTally]
 
     package init(
         id: Revision,
@@ -2106,7 +2108,8 @@ package struct ChangeSet: Hashable, Sendable {
         isMergeable: Bool = false,
         listCounts: [ChangeTally] = [],
         segments: [String] = [],
-        firstID: Revision = .zero
+        firstID: Revision = .zero,
+        idCounts: [ChangeTally] = []
     ) {
         self.id = id
         self.organization = organization
@@ -2137,6 +2140,7 @@ package struct ChangeSet: Hashable, Sendable {
         self.listCounts = listCounts
         self.segments = segments
         self.firstID = firstID
+        self.idCounts = idCounts
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -2154,21 +2158,21 @@ package struct ChangeSet: Hashable, Sendable {
             && lhs.approvals == rhs.approvals && lhs.sourceName.isSame(as: rhs.sourceName)
             && lhs.firstCreatedAt == rhs.firstCreatedAt && lhs.isMergeable == rhs.isMergeable
             && lhs.listCounts == rhs.listCounts && lhs.segments.isSame(as: rhs.segments)
-            && lhs.firstID == rhs.firstID
+            && lhs.firstID == rhs.firstID && lhs.idCounts == rhs.idCounts
     }
 }
 
 extension ChangeSet: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 29 + self.organization.packedBytesMax + self.source.packedBytesMax
+        fieldBytesMax * 30 + self.organization.packedBytesMax + self.source.packedBytesMax
             + self.reason.packedBytesMax + self.author.packedBytesMax
             + self.authorToken.packedBytesMax + self.environments.packedBytesMax
             + self.flags.packedBytesMax + self.counts.packedBytesMax + self.conflict.packedBytesMax
             + self.problem.packedBytesMax + self.finishedBy.packedBytesMax
             + self.home.packedBytesMax + self.approvals.packedBytesMax
             + self.sourceName.packedBytesMax + self.listCounts.packedBytesMax
-            + self.segments.packedBytesMax
+            + self.segments.packedBytesMax + self.idCounts.packedBytesMax
     }
 }
 
@@ -2178,13 +2182,14 @@ extension ChangeSet: Documented {
         "at", "environments", "flags", "counts", "bytes", "conflict", "problem", "first_revision",
         "finished_at", "finished_by", "revision", "undoes", "home", "approved", "approvals",
         "source_name", "first_created_at", "mergeable", "list_counts", "segments", "first_id",
+        "id_counts",
     ]
 
     /// An object of `id`, `organization`, `state`, `source`, `reason`, `author`,
     /// `author_token`, `created_at`, `at`, `environments`, `flags`, `counts`, `bytes`,
     /// `conflict`, `problem`, `first_revision`, `finished_at`, `finished_by`, `revision`,
     /// `undoes`, `home`, `approved`, `approvals`, `source_name`, `first_created_at`,
-    /// `mergeable`, `list_counts`, `segments`, `first_id`.
+    /// `mergeable`, `list_counts`, `segments`, `first_id`, `id_counts`.
     package var document: Value {
         .document([
             "id": .whole(self.id.rawValue), "organization": .string(self.organization),
@@ -2202,6 +2207,7 @@ extension ChangeSet: Documented {
             "first_created_at": .moment(self.firstCreatedAt),
             "mergeable": .ifTrue(self.isMergeable), "list_counts": .documents(self.listCounts),
             "segments": .texts(self.segments), "first_id": .revision(self.firstID),
+            "id_counts": .documents(self.idCounts),
         ])
     }
 
@@ -2241,7 +2247,8 @@ extension ChangeSet: Documented {
             isMergeable: try reader.bool("mergeable", default: false),
             listCounts: try reader.items("list_counts"),
             segments: try reader.texts("segments"),
-            firstID: try reader.revision("first_id")
+            firstID: try reader.revision("first_id"),
+            idCounts: try reader.items("id_counts")
         )
     }
 }

@@ -52,6 +52,8 @@ extension ChangeSet: WireStruct {
         message.n_segments = self.segments.count
         message.segments = arena.strings(self.segments)
         message.first_id = self.firstID.rawValue
+        message.n_id_counts = self.idCounts.count
+        message.id_counts = arena.messages(self.idCounts)
     }
 
     package init(_ message: UnsafePointer<Bandera__Flags__V1__ChangeSet>) throws(WireError) {
@@ -103,7 +105,13 @@ extension ChangeSet: WireStruct {
                 "list counts"
             ),
             segments: try readIdentifiers(raw.n_segments, raw.segments, max: 64, "segments"),
-            firstID: Revision(raw.first_id)
+            firstID: Revision(raw.first_id),
+            idCounts: try readMessages(
+                raw.n_id_counts,
+                raw.id_counts,
+                max: ListMax.changeTally,
+                "id counts"
+            )
         )
     }
 }

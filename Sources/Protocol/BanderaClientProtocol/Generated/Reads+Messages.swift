@@ -690,6 +690,8 @@ package struct SegmentsRequest: Hashable, Sendable {
     ///
     /// Case and accents are ignored.
     package var search: String
+    /// Give each segment all its IDs, and leave out the parts that store a long list.
+    package var isWhole: Bool
 
     package init(
         environment: EnvironmentID,
@@ -697,7 +699,8 @@ package struct SegmentsRequest: Hashable, Sendable {
         after: String = "",
         key: String = "",
         limit: UInt32 = 0,
-        search: String = ""
+        search: String = "",
+        isWhole: Bool = false
     ) {
         self.environment = environment
         self.atLeast = atLeast
@@ -705,6 +708,7 @@ package struct SegmentsRequest: Hashable, Sendable {
         self.key = key
         self.limit = limit
         self.search = search
+        self.isWhole = isWhole
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -712,6 +716,7 @@ package struct SegmentsRequest: Hashable, Sendable {
         lhs.environment == rhs.environment && lhs.atLeast == rhs.atLeast
             && lhs.after.isSame(as: rhs.after) && lhs.key.isSame(as: rhs.key)
             && lhs.limit == rhs.limit && lhs.search.isSame(as: rhs.search)
+            && lhs.isWhole == rhs.isWhole
     }
 }
 
@@ -727,6 +732,7 @@ extension SegmentsRequest: WireStruct {
         message.key = arena.bytes(self.key)
         message.limit = self.limit
         message.search = arena.bytes(self.search)
+        message.whole = self.isWhole ? 1 : 0
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__SegmentsRequest>) throws(WireError) {
@@ -737,7 +743,8 @@ extension SegmentsRequest: WireStruct {
             after: try raw.after.identifier("after"),
             key: try raw.key.identifier("key"),
             limit: raw.limit,
-            search: try raw.search.text("search")
+            search: try raw.search.text("search"),
+            isWhole: raw.whole != 0
         )
     }
 }

@@ -34,7 +34,10 @@ extension ChangeSetsRequest: ServedRequest {
         )
         let marked = sets.lazy.map { set in
             var set = set.seen(by: authority)
-            if set.isWaiting { set.problem = problems[set.id] ?? "" }
+            guard set.isWaiting else { return set }
+            set.problem = problems[set.id] ?? ""
+            let parts = store.changeSet(set.id, of: set.organization)?.parts
+            set.idCounts = parts.flatMap { SegmentPatch($0) }?.tallies ?? []
             return set
         }
         let page = AnswerPage(

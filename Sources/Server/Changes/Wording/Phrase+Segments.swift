@@ -24,6 +24,18 @@ extension Phrase {
         en: "the key {0} is reserved for storing segment {1}: edit that segment",
         es: "la clave {0} está reservada para guardar el segmento {1}: edita ese segmento"
     )
+    static let listIsUnclear = Phrase(
+        en:
+            "the body repeats {1} of the {2} IDs of segment {0}, and has the rule that keeps them all: to edit the list, read it with …/segments?whole=true",
+        es:
+            "el cuerpo repite {1} de los {2} ID del segmento {0}, y tiene la regla que los conserva todos: para editar la lista, léela con …/segments?whole=true"
+    )
+    static let unreadIDsStay = Phrase(
+        en:
+            "segment {0} keeps {1} other IDs, which its read did not show: to edit the list, read it with …/segments?whole=true",
+        es:
+            "el segmento {0} conserva otros {1} ID, que su lectura no mostró: para editar la lista, léela con …/segments?whole=true"
+    )
     static let idsAreJoined = Phrase(
         en: "the file has lost the line breaks between its IDs: with curl, use --data-binary",
         es: "el archivo perdió los saltos de línea entre sus ID: con curl, usa --data-binary"
@@ -94,6 +106,18 @@ extension Phrase {
         en: "flag {0} stays on for {1}, because it names them ahead of segment {2}",
         es:
             "el flag {0} sigue encendido para {1}, porque los nombra antes del segmento {2}"
+    )
+    static let othersPass = Phrase(
+        en:
+            "flag {0} stays on for {1}, also where segment {2} matches; to put the segment first, turn the flag off for it",
+        es:
+            "el flag {0} sigue encendido para {1}, también donde coincide el segmento {2}; para poner primero el segmento, apaga el flag para él"
+    )
+    static let exclusionsStay = Phrase(
+        en:
+            "segment {0} still excludes {1}: to end that, add them by name, without a file or --only",
+        es:
+            "el segmento {0} sigue excluyendo a {1}: para terminar eso, agrégalos por nombre, sin archivo ni --only"
     )
     static let namedIDsStay = Phrase(
         en: "flag {0} stays on for {1}, because it also names them outside segment {2}",

@@ -90,13 +90,16 @@ extension ChangesFeature {
         var request = ChangeRequest(organization: owner, changes: [], terms: terms)
         if let answer = request.earlierAnswer(in: context) { return WriteResponse(answer) }
         let planning = PlanningContext(context)
-        let writes = try await context.compute(for: owner, isPlan: true) { () throws(Status) in
-            try write.divided(in: planning)
+        let (writes, warnings) = try await context.compute(for: owner, isPlan: true) {
+            () throws(Status) in
+            (try write.divided(in: planning), write.warnings(aboutUnreadIDsIn: planning.store))
         }
         guard let writes else { return nil }
         request.changes = writes
         let preparation = try await request.prepare(in: context)
-        return WriteResponse(try await self.commit(preparation, in: context) { WriteResponse($0) })
+        var answer = try await self.commit(preparation, in: context) { WriteResponse($0) }
+        answer.warnings += warnings.map(\.english)
+        return WriteResponse(answer)
     }
 
     private func validate(_ write: WriteRequest, in store: FlagStore) throws(Status) {

@@ -20,6 +20,16 @@ extension WriteRequest {
         }
     }
 
+    /// Warns that its IDs are only added, because it is an edited read that lacks those of a long list.
+    func warnings(aboutUnreadIDsIn store: FlagStore) -> [Phrase] {
+        guard case .putSegment(let place, let segment) = self.command, segment.namesParts,
+            !segment.included.isEmpty, case let lookup = { store.segment(place, $0) },
+            let whole = try? segment.editing(lookup(segment.key)?.definition.parts(lookup) ?? []),
+            case let kept = whole.included.count - segment.included.count, kept > 0
+        else { return [] }
+        return [.unreadIDsStay(segment.key, kept)]
+    }
+
     /// The writes that store its list; `nil` if it does that alone.
     func divided(in context: PlanningContext) throws(Status) -> [WriteRequest]? {
         guard let place = self.part.place, self.isOfLongList(in: context.store),
@@ -28,8 +38,8 @@ extension WriteRequest {
         let (key, lookup) = (self.part.object.subject, { context.store.segment(place, $0) })
         var (wanted, replaced) = (self.command, lookup(key)?.joined(lookup))
         if case .putSegment(_, let segment) = wanted, segment.namesParts, let known = lookup(key) {
-            let parts = known.definition.parts(lookup).map(\.definition)
-            (wanted, replaced) = (.putSegment(place, segment.editing(parts)), known)
+            let parts = known.definition.parts(lookup)
+            (wanted, replaced) = (.putSegment(place, try segment.editing(parts)), known)
         } else if case .putSegment(_, let segment) = wanted, let copy = segment.copying(lookup) {
             wanted = .putSegment(place, copy)
         }
@@ -55,14 +65,19 @@ extension WriteRequest {
 extension SegmentDefinition {
     /// The whole segment that an edited read means, which has the rule of some parts in place of their IDs.
     ///
-    /// Its IDs are added to theirs, unless it repeats most of those and so states the list.
-    fileprivate func editing(_ parts: [SegmentDefinition]) -> SegmentDefinition {
+    /// Its IDs are added to theirs if it repeats hardly any, and replace them if it repeats most; the rest is refused.
+    fileprivate func editing(_ segments: [Segment]) throws(Status) -> SegmentDefinition {
+        let parts = segments.map(\.definition)
         let stored = parts.flatMap(\.included)
         var segment = self
         let known = IDSet(self.included.isEmpty ? [] : stored)
         segment.included.removeAll(where: known.contains)
         let repeated = self.included.count - segment.included.count
-        return 2 * repeated > stored.count ? self.joined(with: []) : segment.joined(with: parts)
+        if 2 * repeated > stored.count { return self.joined(with: []) }
+        guard 100 * repeated <= stored.count else {
+            throw .invalid(.listIsUnclear(self.key, repeated, stored.count))
+        }
+        return segment.joined(with: parts)
     }
 
     /// The segment with the IDs of another, whose read it repeats under its own key; `nil` if it does not.

@@ -78,7 +78,12 @@ extension SegmentsRequest: ServedRequest {
                 ? view.segments(after: self.after.isEmpty ? nil : self.after)
                 : lookup(self.key).map { [$0.stamped(lookup)] } ?? []
             let search = TextSearch(self.search)
-            let found = segments.lazy.filter { search.matches([$0.key, $0.definition.name]) }
+            let isPart = { (key: String) in
+                SegmentDefinition.dividedKey(of: key, in: [lookup]) ?? key != key
+            }
+            let found = segments.lazy.filter {
+                search.matches([$0.key, $0.definition.name]) && !(self.isWhole && isPart($0.key))
+            }.map { self.isWhole ? $0.joined(lookup) : $0 }
             let page = AnswerPage(found, limit: self.limit, bytesMax: bytesMax) {
                 SegmentsResponse(revision: revision, segments: [$0])
             }

@@ -91,7 +91,8 @@ struct ScheduleRendering {
     static func summary(_ set: ChangeSet) -> String {
         let keys = set.flags + set.segments
         let shown = keys.prefix(3).joined(separator: ", ") + (keys.count > 3 ? ", …" : "")
-        return self.text(set.objectCounts) + (keys.isEmpty ? "" : ": \(shown)")
+        let counts = set.idCounts.isEmpty ? set.objectCounts : set.idCounts
+        return self.text(counts) + (keys.isEmpty ? "" : ": \(shown)")
     }
 
     /// One change set and its plan.

@@ -5,8 +5,8 @@ internal import Flags
 struct APIParameters {
     private(set) var terms = ChangeTerms()
     private(set) var document: Value
-    /// Whether the body is the response of a `GET`, perhaps edited.
-    private(set) var wasRead = false
+    /// Whether the body is the response of a `GET`, perhaps edited, and has no list of IDs.
+    private(set) var isReadWithoutIDs = false
     /// What is to be removed with all that it has.
     private var confirmed = ""
     /// As in `WriteRequest`.
@@ -75,7 +75,7 @@ struct APIParameters {
                 self.choosesClientSide = members.contains {
                     $0.name == "client_side" && $0.value == .bool(true)
                 }
-                self.wasRead = members.contains { $0.name == "revision" }
+                self.isReadWithoutIDs = body["revision"] != .null && body["included"] == .null
                 let changes = route.verb == .patch ? try Self.changes(members, present) : members
                 body = .object(try Self.contents(changes, variables, names))
                 fields.removeAll { field in

@@ -107,7 +107,7 @@ extension APICall {
     /// Keeps the IDs of a long list in a segment that is sent back without any: its read has shown none.
     mutating func keepUnreadIDs(of present: () -> Value?) {
         guard case .change(.putSegment(let place, let segment)) = self.kind,
-            segment.included.isEmpty, !segment.namesParts,
+            !segment.namesParts,
             let stored = present().flatMap({ try? SegmentDefinition(document: $0) }),
             stored.namesParts, stored.attribute == segment.attribute
         else { return }

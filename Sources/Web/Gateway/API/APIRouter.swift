@@ -51,7 +51,7 @@ package enum APIRouter {
                 .withOptions(parameters.terms)
             try parameters.checkTime(of: call)
             try parameters.checkConfirmation(of: call)
-            if parameters.wasRead { call.keepUnreadIDs(of: present) }
+            if parameters.isReadWithoutIDs { call.keepUnreadIDs(of: present) }
             var terms = parameters.terms
             call.checkUnreadIDs(changedAt: listRevision, since: terms.basedOn)
             let refusal = try call.revise(present, on: &terms)

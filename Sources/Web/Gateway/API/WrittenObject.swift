@@ -60,7 +60,9 @@ struct WrittenObject {
         case .createFlag(let place, let flag): Self(flag: flag.key, in: place)
         case .updateFlag(let place, let key, _): Self(flag: key, in: place)
         case .putSegment(let place, let segment):
-            Self(["segments", segment.key], in: place) { $0.segment(place, segment.key)?.document }
+            Self(["segments", segment.key], in: place) { store in
+                store.segment(place, segment.key)?.stamped { store.segment(place, $0) }.document
+            }
         case .putEnvironment(let environment):
             Self([], in: environment.id, needs: .readTenancy) {
                 $0.environment(environment.id)?.document

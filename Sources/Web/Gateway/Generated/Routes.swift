@@ -42,7 +42,7 @@ extension APIRoute {
     static let switches: Set<String> = [
         "access", "approve", "disabled", "discard", "dry_run", "explain", "include_acknowledged",
         "include_archived", "include_finished", "linearizable", "newest_first", "partial",
-        "require_proof", "scheduled", "tail", "without_companies",
+        "require_proof", "scheduled", "tail", "whole", "without_companies",
     ]
 
     private static let rankOrganizations = APIRoute(
@@ -189,7 +189,7 @@ extension APIRoute {
         .get,
         [.word("environments"), .pair("environment"), .word("segments")],
         body: .none,
-        names: ["environment", "at_least", "after", "key", "limit", "search"]
+        names: ["environment", "at_least", "after", "key", "limit", "search", "whole"]
     ) { reader throws(FlagsError) in
         .read(
             SegmentsRequest(
@@ -198,7 +198,8 @@ extension APIRoute {
                 after: try reader.text("after", default: ""),
                 key: try reader.text("key", default: ""),
                 limit: try reader.whole("limit", default: 0),
-                search: try reader.text("search", default: "")
+                search: try reader.text("search", default: ""),
+                isWhole: try reader.bool("whole", default: false)
             ),
             MethodCall.segments
         )
@@ -217,7 +218,8 @@ extension APIRoute {
                 after: try reader.text("after", default: ""),
                 key: try reader.text("key", default: ""),
                 limit: try reader.whole("limit", default: 0),
-                search: try reader.text("search", default: "")
+                search: try reader.text("search", default: ""),
+                isWhole: try reader.bool("whole", default: false)
             ),
             MethodCall.segments,
             only: "segments",

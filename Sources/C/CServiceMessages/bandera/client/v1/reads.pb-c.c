@@ -1821,7 +1821,7 @@ const ProtobufCMessageDescriptor bandera__v1__evaluate_all_response__descriptor 
   (ProtobufCMessageInit) bandera__v1__evaluate_all_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__segments_request__field_descriptors[6] =
+static const ProtobufCFieldDescriptor bandera__v1__segments_request__field_descriptors[7] =
 {
   {
     "environment",
@@ -1895,6 +1895,18 @@ static const ProtobufCFieldDescriptor bandera__v1__segments_request__field_descr
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "whole",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SegmentsRequest, whole),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__segments_request__field_indices_by_name[] = {
   2,   /* field[2] = after */
@@ -1903,11 +1915,12 @@ static const unsigned bandera__v1__segments_request__field_indices_by_name[] = {
   3,   /* field[3] = key */
   4,   /* field[4] = limit */
   5,   /* field[5] = search */
+  6,   /* field[6] = whole */
 };
 static const ProtobufCIntRange bandera__v1__segments_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor bandera__v1__segments_request__descriptor =
 {
@@ -1917,7 +1930,7 @@ const ProtobufCMessageDescriptor bandera__v1__segments_request__descriptor =
   "Bandera__V1__SegmentsRequest",
   "bandera.v1",
   sizeof(Bandera__V1__SegmentsRequest),
-  6,
+  7,
   bandera__v1__segments_request__field_descriptors,
   bandera__v1__segments_request__field_indices_by_name,
   1,  bandera__v1__segments_request__number_ranges,

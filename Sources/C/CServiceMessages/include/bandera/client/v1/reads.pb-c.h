@@ -419,10 +419,14 @@ struct  Bandera__V1__SegmentsRequest
    * Only segments with all these words in their key or name. Case and accents are ignored.
    */
   ProtobufCBinaryData search;
+  /*
+   * Give each segment all its IDs, and leave out the parts that store a long list.
+   */
+  protobuf_c_boolean whole;
 };
 #define BANDERA__V1__SEGMENTS_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__segments_request__descriptor) \
-    , NULL, 0, {0,NULL}, {0,NULL}, 0, {0,NULL} }
+    , NULL, 0, {0,NULL}, {0,NULL}, 0, {0,NULL}, 0 }
 
 
 /*
