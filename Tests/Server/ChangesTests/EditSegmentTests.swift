@@ -158,6 +158,15 @@ struct EditSegmentTests {
         #expect(try self.included().count == 100_000)
     }
 
+    @Test(arguments: ["-f -", "-f - --only --yes", "ana bob --only --yes"])
+    func anImportEndsNoExclusion(options: String) throws {
+        try self.admin.run("segment put beta --include ana --exclude ana")
+        let answer = try self.admin.command("segment add beta \(options)", input: "ana\nbob")
+        #expect(answer.error.contains(#"still excludes "ana""#))
+        let segment = try self.admin.run("segment get beta")
+        #expect(segment.values(of: "included", "excluded") == [["ana", "bob"], ["ana"]])
+    }
+
     @Test func anAdditionNamesTheExclusionsThatItEnds() throws {
         try self.admin.run("segment put beta --include ana,bob --exclude ana")
         let answer = try self.admin.run("segment add beta ana bob")

@@ -84,15 +84,21 @@ extension EditSegmentRequest: ChangeSetRequest {
         if let list, segment.attribute.isEmpty, IDList.namesCompanies(list.heading) {
             draft.warnings.append(.companiesAsUsers(self.key, list.heading))
         }
-        if let list, attribute == "company",
-            ["user", "usuario"].contains(where: list.heading.lowercased().contains)
-        {
+        if let list, attribute == "company", IDList.namesUsers(list.heading) {
             draft.warnings.append(.usersAsCompanies(self.key, list.heading))
+        }
+        if self.isImport, !self.isRemoval,
+            let ids = IDSet(segment.excluded.filter(seen.contains)).values.names
+        {
+            draft.warnings.append(.exclusionsStay(self.key, ids))
         }
         draft.warnings += list?.warnings ?? []
         draft.reminders = try self.reminders(about: seen, besides: made, in: present)
         return draft
     }
+
+    /// Whether it brings a whole list, whose author need not know the exclusions.
+    private var isImport: Bool { self.isExclusive || !self.file.isEmpty }
 
     /// What it changes in a version of the segment; its other IDs are left to later edits.
     private func patch(
@@ -107,8 +113,10 @@ extension EditSegmentRequest: ChangeSetRequest {
         }
         guard !self.isRemoval else { return patch }
         let (members, excluded) = (IDSet(segment.included), IDSet(segment.excluded))
-        patch.readmitted = ids.filter(excluded.contains)
-        patch.added = ids.filter { excluded.contains($0) || !members.contains($0) }
+        patch.readmitted = self.isImport ? [] : ids.filter(excluded.contains)
+        patch.added = ids.filter {
+            !self.isImport && excluded.contains($0) || !members.contains($0)
+        }
         return patch
     }
 

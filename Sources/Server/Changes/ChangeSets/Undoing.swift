@@ -97,6 +97,15 @@ struct Undoing {
         let others = present.definition.excluded.filter { !named.contains($0) }
         earlier.definition.excluded += others
         later.definition.excluded += others
+        // They also lack the members whose exclusion has changed.
+        let edited = IDSet(
+            named.isEmpty ? [] : earlier.definition.included + later.definition.included
+        )
+        let members = present.definition.included.filter {
+            named.contains($0) && !edited.contains($0)
+        }
+        earlier.definition.included += members
+        later.definition.included += members
         let merge = SegmentMerge(
             mine: earlier.definition,
             theirs: present.definition,
