@@ -17,8 +17,23 @@ package struct ObjectRow {
     package let source: String
     /// The `sourceName` of that set.
     package let sourceName: String
+    /// Whether it is the change of a schedule that has yet to run; its revision is then the ID of that.
+    package private(set) var isScheduled = false
     /// The ID of its change set, or else its revision.
     fileprivate let change: Revision
+
+    /// The change that a schedule will make.
+    package init(of set: ChangeSet, action: HistoryAction, from before: Value, to after: Value) {
+        self.revision = set.id
+        self.change = set.id
+        self.actor = set.author
+        self.action = action
+        self.before = before
+        self.after = after
+        self.source = set.source
+        self.sourceName = set.sourceName
+        self.isScheduled = true
+    }
 
     fileprivate init(_ row: Row, _ sets: inout AppliedSets) throws {
         let id = UInt64(bitPattern: try row.integer("id"))

@@ -147,6 +147,63 @@ struct LongListTests {
         #expect(try self.included() == Set(rest))
     }
 
+    @Test(arguments: Self.sizes, [["u1", "ana"], []])
+    func aWholeReadIsEditedAtAnySize(size: Int, ids: [String]) throws {
+        try self.apply(Self.ids(size))
+        let path = "\(Acme.production)/segments"
+        let read = try self.admin.get("\(path)?whole=true")["segments"].single()
+        #expect(read["included"].array.count == size && read["rules"].array.count == 1)
+        let body = read.merging(["included": JSON(ids.map { "\($0)" })])
+        let tag = ["if-match": "\(read["revision"])"]
+        #expect(try self.admin.request("PUT", "\(path)/beta", body, headers: tag).status == 200)
+        #expect(try self.included() == Set(ids))
+    }
+
+    @Test(arguments: Self.sizes, [false, true])
+    func driftNamesTheBlockThatAnOverwriteWouldEnd(size: Int, afterUndo: Bool) throws {
+        try self.apply(Self.ids(size))
+        try self.admin.createFlag("pay")
+        try self.admin.run("flag off pay --segment beta")
+        let first = try self.admin.run("segment add beta ana")["id"]
+        try self.admin.run("segment add beta eva")
+        if afterUndo { try self.admin.run("undo --yes \(first)") }
+        let warning = try self.apply(Self.ids(size))["warnings"].single().string
+        #expect(warning.contains("use overwrite, which ends what revision"), "\(warning)")
+    }
+
+    @Test(arguments: Self.sizes) func anEditOfIDsAndExclusionsIsUndone(size: Int) throws {
+        try self.apply(Self.ids(size))
+        try self.admin.run("segment put beta --exclude u1")
+        try self.admin.run("undo --yes \(try self.admin.run("segment add beta u1 ana")["id"])")
+        #expect(try self.included() == Set(Self.ids(size)))
+        #expect(try self.admin.run("segment get beta")["excluded"] == ["u1"])
+    }
+
+    @Test(arguments: Self.sizes) func anEditAfterAnUndoEndsItsDrift(size: Int) throws {
+        let ids = Self.ids(size) + ["ana"]
+        try self.apply(ids, "")
+        try self.admin.run("segment remove beta ana")
+        try self.admin.run("segment add beta eva")
+        try self.admin.run("undo --yes \(try self.admin.run("segment add beta ana")["id"])")
+        try self.admin.run("segment remove beta eva")
+        try self.apply(ids, "")
+        #expect(try self.included() == Set(ids))
+    }
+
+    @Test func aReadWithAPartOfItsIDsIsRefused() throws {
+        try self.apply(Self.ids(17_000))
+        let path = "\(Acme.production)/segments/beta"
+        let put = { (ids: [String]) in
+            let body = try self.admin.get(path).merging(["included": JSON(ids.map { "\($0)" })])
+            return try self.admin.request("PUT", path, body)
+        }
+        let addition = try put(["u1", "ana"])
+        #expect(addition.status == 200 && addition.text.contains("keeps 16999 other IDs"))
+        let refusal = try put(Self.ids(5_000))
+        #expect(refusal.status == 400 && refusal.text.contains("5000 of the 17001 IDs"))
+        #expect(try self.included() == Set(Self.ids(17_000) + ["ana"]))
+    }
+
     @Test(arguments: Self.sizes) func aReadUnderAnotherKeyIsACopy(size: Int) throws {
         try self.apply(Self.ids(size))
         let path = "\(Acme.production)/segments"
@@ -161,13 +218,28 @@ struct LongListTests {
         #expect(copy["rules"].array.count == 1)
     }
 
-    @Test(arguments: ["Company\nglobex", "Company ID,Name\nglobex,Globex Inc"])
+    @Test(arguments: [
+        "Company\nglobex", "Company ID,Name\nglobex,Globex Inc",
+        "Company ID,Email\nglobex,it@globex.example",
+    ])
     func aNewSegmentListsTheCompaniesOfItsFile(file: String) throws {
         try self.admin.command("segment add firms -f -", input: file)
         let segment = try self.admin.run("segment get firms")
         #expect(segment["attribute"] == "company" && segment["included"] == ["globex"])
-        let users = try self.admin.command("segment add firms -f -", input: "User ID,Name\nu1,Ana")
-        #expect(users.error.contains("User ID"), "\(users.error)")
+        let users = try self.admin.outcome("segment add firms -f -", input: "User ID,Name\nu1,Ana")
+        #expect(users.status != 0 && users.error.contains("User ID"), "\(users.error)")
+        let named = try self.admin.command("segment add firms -f -", input: "User ID\nu1\nu2")
+        #expect(named.error.contains("lists companies"), "\(named.error)")
+    }
+
+    @Test(arguments: Self.sizes) func thePanelDownloadsAListThatCanBeUploaded(size: Int) throws {
+        let ids = Self.ids(size) + ["-1"]
+        try self.apply(ids)
+        let file = try self.admin.visitor().page("segments/beta?download=ids").text
+        try self.admin.command("segment add copy -f -", input: file)
+        #expect(
+            Set(try self.admin.run("segment get copy")["included"].array.map(\.string)) == Set(ids)
+        )
     }
 
     @Test func aColumnOfCompaniesIsNoListOfUsers() throws {

@@ -126,4 +126,79 @@ struct SourceAudienceTests {
         try self.commit("B, C")
         #expect(try self.served("A", "B", "C") == [0, share, share])
     }
+
+    @Test func theEndOfAnAudienceReachesAGroupWithACondition() throws {
+        try self.commit("A")
+        try self.run("on pay 80% --if os=ios --only")
+        let steps: JSON = [["audience": ["plans": ["A"]], "rollout_percentage": 100]]
+        try self.admin.send("POST", "\(Acme.production)/flags/pay/release", ["steps": steps])
+        try self.admin.cluster.settle()
+        try self.commit("")
+        let served = try ["ios", "android"].map {
+            try self.admin.run("evaluate pay --user u --plan B --attribute os=\($0)")["value"]
+        }
+        #expect(served == [true, false])
+    }
+
+    @Test func anAudienceReturnsDuringAnExperiment() throws {
+        try self.commit("A")
+        try self.run("off pay --if device=phone", "on pay --company bank")
+        let path = "\(Acme.production)/flags/pay/experiment"
+        try self.admin.send("POST", path, ["goal": ["event": "order"]])
+        try self.commit("")
+        try self.commit("A")
+        #expect(try self.served("A", "B").map { $0 > 0 } == [true, false])
+    }
+
+    @Test(arguments: [nil, ""]) func aScheduleKeepsTheAudienceOfAGroup(next: String?) throws {
+        try self.commit("")
+        try self.run("on pay --plan A")
+        try self.commit("A, B")
+        try self.commit("A", "--at 1h")
+        try self.commit("", "--at 3h")
+        try self.commit("A")
+        #expect(try self.served("A", "B", "C") == [40, 40, 0])
+        if let next { try self.commit(next) }
+        self.admin.cluster.skip(.seconds(4 * 3_600))
+        #expect(try self.served("A", "B", "C") == (next == nil ? [40, 0, 0] : [40, 40, 40]))
+    }
+
+    @Test func anAudienceWhoseScheduleWasOverruledIsNoRevert() throws {
+        try self.commit("")
+        try self.commit("A, B", "--at 48h")
+        try self.commit("B, C", "--at 1h")
+        try self.commit("A, B")
+        #expect(try self.served("A", "B", "C") == [40, 40, 0])
+    }
+
+    @Test func aCommitWritesTheEditsThatItTakesFromASchedule() throws {
+        try self.commit("A, B")
+        try self.run("on pay --if os=ios")
+        try self.commit("B, C", "--at 1h")
+        try self.commit("B")
+        self.admin.cluster.skip(.seconds(3_601))
+        #expect(try self.served("A", "B", "C") == [0, 40, 0])
+    }
+
+    @Test func firstFilesRevertNoScheduleOfAColleague() throws {
+        try self.run("create pay", "on pay")
+        let ids = [
+            try self.admin.run("flag update pay --target-plans A,B --at 1h")["id"],
+            try self.commit("A", "--at 2h")["change_set"],
+        ]
+        for id in ids.reversed() { try self.admin.run("schedule cancel \(id)") }
+        try self.commit("A, B")
+        #expect(try self.served("A", "B", "C") == [40, 40, 0])
+    }
+
+    @Test func aListOfTheRulesFollowsACommitBesideAWiderAudience() throws {
+        try self.commit("A")
+        try self.run("on pay --if os=ios")
+        let exported = try self.admin.run("export")["flags"].single()
+        let file: JSON = ["flags": [exported.merging(["target_plans": ["A", "B"]])]]
+        try self.admin.command("apply -f -", input: file.description)
+        try #require(try self.served("A", "B") == [40, 0])
+        try self.commit("A, B")
+        #expect(try self.served("A", "B", "C") == [40, 40, 0])
+    }
 }

@@ -196,4 +196,23 @@ struct SourceIncidentTests {
         try self.git.command("apply -f -", input: file)
         #expect(try self.served("c") == [true])
     }
+
+    @Test func aRevertNamesTheExceptionThatItEnds() throws {
+        let user = try Acme.start()
+        let file = "flags: [{key: pay, enabled: true, status: active, rollout_percentage: 100}]"
+        let commit = { try user.command("apply -f - --source git", input: $0).error }
+        _ = try commit(file)
+        try user.run("flag off pay --company globex")
+        _ = try commit(try user.output("export"))
+        #expect(try commit(file).contains("ends the exception of flag pay"))
+    }
+
+    @Test func anExportIsNotOutdatedByAFlagThatItsSourceLeaves() throws {
+        try self.admin.run("flag create f")
+        let file = try self.admin.output("export")
+        try self.git.command("apply -f - --source git", input: file)
+        try self.admin.run("flag create hand")
+        try self.git.command("apply -f - --source git --prune", input: file)
+        #expect(try self.admin.flag("hand")["archived"] == false)
+    }
 }

@@ -20,8 +20,8 @@ struct FieldSearch {
     var stops: StopSearch?
     /// The members of a flag before the rows so far, and the form in which they are compared.
     var history: (members: [String: Value], form: FileForm)?
-    /// The schedules of other lists than the file's, by the name and the JSON of each.
-    var scheduled: [[String]: Revision] = [:]
+    /// The schedules of a flag's lists that differ from the file's; `nil` for other objects.
+    var scheduled: ScheduledElements?
     /// The fields whose last change was a rollback or an undo, with its revision.
     var takenBack: [String: Revision] = [:]
     /// The rollout that the file would give to more users, although it does not state it.
@@ -40,6 +40,7 @@ struct FieldSearch {
     mutating func begin(at flag: Flag) {
         let form = FileForm(of: self.wanted)
         self.history = (flag.document.fields, form)
+        self.scheduled = ScheduledElements(of: flag)
         guard self.open.contains(Self.rules) else { return }
         if flag.hasGroupRules { self.storedInRules = ObjectFields.audienceNames }
         if flag.hasMovedLists {
@@ -53,16 +54,16 @@ struct FieldSearch {
     }
 
     /// Protects the fields that a scheduled command gives the file's value.
-    mutating func take(_ command: Command, of set: Revision) {
+    mutating func take(_ command: Command, of set: ChangeSet) {
         guard let (names, document) = command.statedFields else { return }
         let later = ObjectFields(document)
         // A removal says nothing about fields.
         let stated = document == .null ? [ObjectFields.existence] : names ?? Array(self.open)
         for name in stated where self.open.contains(name) {
             if later[name] == self.wanted[name] {
-                self.decide(name, .scheduled(set))
-            } else if self.stops != nil, let value = later[name], ObjectFields.isList(name) {
-                self.scheduled[[name, value]] = set
+                self.decide(name, .scheduled(set.id))
+            } else if ObjectFields.isList(name) {
+                self.scheduled?.add(name, in: later, by: set)
             }
         }
     }

@@ -38,9 +38,10 @@ struct FileComparison: Sendable {
         let (causes, merged) = (source?.merge.causes ?? whole, source?.merge.merged ?? [:])
         let drift = FileDrift.list(causes, of: all.owner)
         let protected = source.map { found.leaving(to: $0.merge) } ?? found
-        let stops = source == nil ? [:] : found.wholeCauses
         let plan = try Status.declaring { () throws(FileFailure) in
-            try all.plan.keeping([all.owner: drift], merged: merged, stops: stops) { step, flag in
+            try all.plan.keeping([all.owner: drift], merged: merged, stops: found.offs) {
+                step,
+                flag in
                 let object = step.change.object
                 let left = (causes[object] ?? [:]).filter { $0.value != .merged }
                 let kept = FieldSet(left.keys.compactMap(ObjectFields.field))
@@ -66,7 +67,10 @@ struct FileComparison: Sendable {
         let (actor, cluster) = (context.caller.actor, context.readableCluster)
         let (known, exported) = (source?.merge.known ?? [], source?.merge.newlyExported ?? [])
         self.searches =
-            all.plan.searches(by: actor, in: cluster) { !known.contains($0) }
+            all.plan.searches(by: actor, in: cluster) {
+                // A source prunes only its own objects.
+                !known.contains($0) && causes[$0]?[ObjectFields.existence] != .unchanged
+            }
             + (exported.isEmpty
                 ? [] : plan.searches(by: actor, in: cluster, where: exported.contains))
         self.answer = ChangeResponse(

@@ -57,7 +57,13 @@ struct NamedSource: Sendable {
         self.owner = owner
         let records = SourceRecords(of: owner, in: store)
         func compared() -> SourceMerge {
-            SourceMerge(plan, records: records, protected: protected, anticipated: earlier) {
+            SourceMerge(
+                plan,
+                records: records,
+                protected: protected,
+                anticipated: earlier,
+                store: store
+            ) {
                 id,
                 hasValue in
                 guard let set = store.changeSet(id, of: owner)?.set else { return true }

@@ -17,6 +17,7 @@ struct ProtectedChanges: Sendable {
     /// By the segment that is stored.
     private var segments: [ChangedObject: SegmentStopSearch] = [:]
     private var bypasses = BypassSearches()
+    private var awaited = AwaitedIDs()
 
     /// Compares differences with the schedules that run later than the request.
     ///
@@ -43,6 +44,18 @@ struct ProtectedChanges: Sendable {
                 environment: $0.object.environment
             )
         }
+        let wholes = Set(readable.map(\.object.shown))
+        let earlier = ScheduledHistory(
+            of: readable.isEmpty
+                ? []
+                : try context.schedules(
+                    before: request.terms,
+                    of: owner,
+                    restating: FilePlan.source
+                ),
+            about: wholes,
+            in: context
+        )
         for change in readable {
             let object = change.object
             let wanted = ObjectFields(change.after)
@@ -54,12 +67,14 @@ struct ProtectedChanges: Sendable {
                 isArchived: change.before[Flag.Field.archived.rawValue] == true,
                 open: ObjectFields(change.before).written(by: wanted)
             )
+            defer { self.searches[object] = search }
             if object.kind == .flag, let flag = context.store.flag(place, FlagKey(object.subject)) {
                 search.stops = StopSearch(
-                    from: flag.flag,
+                    from: earlier.store.flag(place, flag.flag.key)?.flag ?? flag.flag,
                     to: try? FlagDefinition(document: change.after),
                     mustStay: mustStay
                 )
+                for row in earlier.rows(of: object) { search.stops?.take(row) }
                 search.begin(at: flag.flag)
                 if ignoringRollout.contains(object),
                     let file = try? FlagDefinition(document: change.after),
@@ -70,17 +85,20 @@ struct ProtectedChanges: Sendable {
             } else if object.kind == .segment {
                 let archived = archives[place] ?? context.store.archive(of: place, after: removed)
                 archives[place] = archived
-                self.segments[object] = SegmentStopSearch(
-                    of: object.subject,
-                    in: place,
-                    from: change.before,
-                    to: change.after,
-                    archived: archived,
-                    context.store,
-                    mustStay: mustStay
-                )
+                guard
+                    var stops = SegmentStopSearch(
+                        of: object.subject,
+                        in: place,
+                        from: change.before,
+                        to: change.after,
+                        archived: archived,
+                        earlier.store,
+                        mustStay: mustStay
+                    )
+                else { continue }
+                for row in earlier.rows(of: stops.whole) { stops.take(row) }
+                self.segments[object] = stops
             }
-            self.searches[object] = search
         }
         guard !self.searches.isEmpty else { return }
         let time = try ScheduledTime(request.terms.at, of: owner, in: context)?.time
@@ -92,22 +110,31 @@ struct ProtectedChanges: Sendable {
             in: context
         )
         var outlook = Outlook(context.shared)
-        let lists = Set(self.searches.keys.map { SegmentDefinition.shownKey(of: $0.subject) })
         for stored in context.store.schedules(of: owner) {
             if let time, let at = stored.set.at, at <= time { continue }
             var parts = Array(stored.parts)
-            if stored.isSegmentPatch, lists.contains(parts[0].object.subject) {
+            if stored.isSegmentPatch, wholes.contains(parts[0].object) {
                 parts = (outlook.run(parts, of: stored.set) ?? []).compactMap {
                     guard case .segment(let place, let segment) = $0 else { return nil }
                     return ChangePart(.putSegment(place, segment.definition))
                 }
             }
+            if stored.set.source == FilePlan.source {
+                self.awaited.add(stored, about: wholes, in: context.store)
+            }
             for part in parts where self.searches[part.object] != nil {
                 for command in part.command.singleChanges {
                     guard let file = self.searches[part.object]?.wanted else { continue }
+                    // A new part is no new object, but some IDs of a list.
+                    if part.object != part.object.shown, case .putSegment(_, let later) = command,
+                        ObjectFields(later.document)[ObjectFields.included]
+                            != file[ObjectFields.included]
+                    {
+                        continue
+                    }
                     self.searches[part.object]?.take(
                         context.store.stating(command, like: file),
-                        of: stored.set.id
+                        of: stored.set
                     )
                 }
             }
@@ -142,6 +169,7 @@ struct ProtectedChanges: Sendable {
             }
         }
         for object in searches.keys { searches[object]?.finish() }
+        try self.dropOvertakenUndos(in: &searches, reading: ledger)
         lazy var records = SourceRecords(of: self.owner, in: self.context.store)
         func sent(_ object: ChangedObject) -> SentElements? {
             let elements = self.source.isEmpty ? nil : records.elements(of: object)
@@ -176,8 +204,36 @@ struct ProtectedChanges: Sendable {
             )
                 + self.stops(self.bypasses.unseen, reading: ledger, leaving: nil).values,
             lists: self.bypasses.lists.edits,
-            scheduled: searches.mapValues(\.scheduled)
+            scheduled: searches.compactMapValues(\.scheduled),
+            awaited: self.awaited
         )
+    }
+
+    /// An undo protects a part of a long list only while nobody has edited any other part.
+    private func dropOvertakenUndos(
+        in searches: inout [ChangedObject: FieldSearch],
+        reading ledger: Ledger?
+    ) throws(Status) {
+        let name = ObjectFields.included
+        let undone = searches.filter { $0.kind == .segment && $1.takenBack[name] != nil }.keys
+        for (whole, parts) in Dictionary(grouping: undone, by: \.shown) where parts != [whole] {
+            var isLast = true
+            try Status.reading { () throws(LedgerError) in
+                try ledger?.visitChanges(
+                    of: whole,
+                    in: self.owner,
+                    at: self.context.store.applied,
+                    limit: ChangeLimits.objectHistoryRowsMax
+                ) { row in
+                    isLast = row.source == UndoRequest.source
+                    return row.before[name] == row.after[name]
+                }
+            }
+            guard !isLast else { continue }
+            for part in parts where searches[part]?.causes[name]?.isSchedule == false {
+                searches[part]?.causes[name] = nil
+            }
+        }
     }
 
     /// A stop that stays needs its segments, and so does a flag that returns from the archive.
@@ -202,7 +258,7 @@ struct ProtectedChanges: Sendable {
         reading ledger: Ledger?,
         leaving sent: ((ChangedObject) -> SentElements?)?
     ) throws(Status) -> [ChangedObject: SegmentStopSearch] {
-        var searches = segments.filter { $1.isOpen }
+        var searches = segments.filter { $1.isOpen || !$1.found.isEmpty }
         let wholes = Dictionary(grouping: searches, by: \.value.whole).mapValues { $0.map(\.key) }
         try Status.reading { () throws(LedgerError) in
             for (whole, objects) in wholes {
@@ -257,11 +313,8 @@ extension FlagStore {
         var flag = present
         patch.fill(&flag.definition)
         let (old, new) = (present.rolloutAudience, flag.rolloutAudience)
-        let (limits, _) = FlagGroups(flag).main.condition.audienceAndRest
         let stated = { (list: KeyPath<Audience, [String]>) in
-            // An entry of the audience that the rules keep out is not scheduled.
-            let limit = Set(limits[keyPath: list])
-            let ids = new[keyPath: list].filter { limit.isEmpty || limit.contains($0) }
+            let ids = new[keyPath: list]
             // A list that only moves to the rules has not changed.
             let isSame = ids == old[keyPath: list]
             return isSame && flag.audience[keyPath: list].isEmpty ? nil : ids
@@ -291,8 +344,10 @@ extension ObjectChange {
         // The changes of others refuse such an export instead.
         let isChecked = exported > .zero && request.sourceName.isEmpty
         return { row in
-            row.source != FilePlan.source && row.revision > exported
-                && (!isChecked || Principal(row.actor).actor.isSame(as: actor))
+            guard row.source != FilePlan.source else { return false }
+            return row.isScheduled
+                || row.revision > exported
+                    && (!isChecked || Principal(row.actor).actor.isSame(as: actor))
         }
     }
 }

@@ -15,8 +15,9 @@ struct Protection: Sendable {
     private let passed: [SegmentStopSearch]
     /// The scheduled edits of the segments that a flag can pass.
     private let lists: [ChangedObject: [ScheduledIDs]]
-    /// The schedules of a flag's lists, by the name and the JSON of each.
-    private var scheduled: [ChangedObject: [[String]: Revision]]
+    /// The schedules of each flag's lists.
+    private var scheduled: [ChangedObject: ScheduledElements]
+    private var awaited: AwaitedIDs
 
     init(
         _ causes: DriftCauses = [:],
@@ -24,8 +25,10 @@ struct Protection: Sendable {
         segments: [ChangedObject: SegmentStopSearch] = [:],
         passed: [SegmentStopSearch] = [],
         lists: [ChangedObject: [ScheduledIDs]] = [:],
-        scheduled: [ChangedObject: [[String]: Revision]] = [:]
+        scheduled: [ChangedObject: ScheduledElements] = [:],
+        awaited: AwaitedIDs = AwaitedIDs()
     ) {
+        self.awaited = awaited
         (self.passed, self.lists) = (passed.filter { !$0.found.isEmpty }, lists)
         (self.causes, self.scheduled) = (causes, scheduled)
         // An object that is left out has no other drift.
@@ -50,10 +53,24 @@ struct Protection: Sendable {
         return self.adding(\.isInList).merging(lists) { $0.merging($1) { first, _ in first } }
     }
 
+    /// The differences that would end an "off", by the object that people see.
+    var offs: DriftCauses {
+        var offs = self.stops.mapValues { $0.causes { _ in true } }
+        for search in self.segments.values {
+            for (edit, found) in search.found {
+                let name = edit.list.rawValue
+                if offs[search.whole]?[name]?.isLater(than: found.revision) == true { continue }
+                offs[search.whole, default: [:]][name] = .turnedOff(found.revision)
+            }
+        }
+        return offs.merging(self.causes) { $0.merging($1) { first, _ in first } }
+    }
+
     /// The rest beside a source, which knows its schedules, and removes only its own segments.
     func leaving(to source: SourceMerge) -> Protection {
         var rest = self
         rest.scheduled = self.scheduled.filter { !source.known.contains($0.key) }
+        rest.awaited.remove(source.known)
         rest.segments = self.segments.filter {
             [nil, .merged].contains(source.causes[$1.whole]?[ObjectFields.existence])
         }
@@ -72,17 +89,18 @@ struct Protection: Sendable {
             .failure(for: searches, scheduled: self.lists)
     }
 
-    /// Gives a segment the IDs and rules that keep a flag from somebody, and returns the causes of those that it lacked.
+    /// Gives a segment the IDs and rules that keep a flag from somebody, and leaves out its scheduled edits; returns the causes of those differences.
     func amend(_ segment: inout SegmentDefinition, in environment: String) -> [String: DriftCause] {
-        guard !self.segments.isEmpty else { return [:] }
+        let scheduled = self.awaited.leave(in: &segment, of: environment)
+        guard !self.segments.isEmpty else { return scheduled }
         let searches = ([segment.key] + segment.partKeys).compactMap {
             self.segments[ChangedObject(.segment, $0, in: environment)]
         }
         return segment.keep(searches.filter { [key = segment.key] in $0.whole.subject == key })
-            .mapValues(DriftCause.turnedOff)
+            .mapValues(DriftCause.turnedOff).merging(scheduled) { stop, _ in stop }
     }
 
-    /// Gives a flag the stops of its lists, ahead of the file's new rows, and returns the causes of those that it lacked.
+    /// Gives a flag the stops of its lists and leaves out their scheduled edits; returns the causes of those differences.
     ///
     /// - Parameters:
     ///   - kept: the fields that it has from the cluster because they are drift.
@@ -93,7 +111,9 @@ struct Protection: Sendable {
         kept: FieldSet<Flag.Field>,
         ignored: FieldSet<Flag.Field>
     ) -> [String: DriftCause] {
-        guard let search = self.stops[object] else { return [:] }
+        guard let search = self.stops[object] else {
+            return self.scheduled[object]?.leave(in: &flag) ?? [:]
+        }
         let stated = Flag(unstored: flag)
         let given = stated.stops
         search.removeNewLocks(from: &flag)
@@ -104,17 +124,10 @@ struct Protection: Sendable {
             kept: kept,
             ignored: ignored
         )
-        var causes = search.causes { $0.isInList && given[$0] == nil }
         // A schedule of the same files has these stops too.
-        let result = ObjectFields(flag.document)
-        for name in causes.keys {
-            guard let set = result[name].flatMap({ self.scheduled[object]?[[name, $0]] }),
-                let field = Flag.Field(rawValue: name)
-            else { continue }
-            flag.take(field, from: search.present.definition)
-            causes[name] = .scheduled(set)
-        }
-        return causes.merging(search.causes(ofOverridesOf: stated, lackingIn: flag)) { $1 }
+        let scheduled = self.scheduled[object]?.leave(in: &flag) ?? [:]
+        return search.causes { $0.isInList && given[$0] == nil }.merging(scheduled) { $1 }
+            .merging(search.causes(ofOverridesOf: stated, lackingIn: flag)) { $1 }
     }
 
     /// The same for a flag whose lists were merged, and can lack a stop only where both sides have changed one element.

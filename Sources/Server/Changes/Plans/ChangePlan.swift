@@ -159,8 +159,8 @@ extension ChangePlan {
                 }
             }
             self.warn(row.warnings(causedBy: write.command, at: self.at ?? row.after.updatedAt))
-            // The operations that have a source keep or name the exceptions themselves.
-            if self.source.isEmpty, case .updateFlag = write.command,
+            // The other operations keep or name the exceptions themselves.
+            if ["", FilePlan.source].contains(self.source), case .updateFlag = write.command,
                 let lost = row.before.map(row.after.exceptions(lostSince:)), !lost.isEmpty
             {
                 self.warn([.exceptionsEnd(row.after.key, row.environment, lost.phrase { $1 })])

@@ -68,14 +68,30 @@ package struct PlanningContext: Sendable {
         restating source: String? = nil,
         except kept: String = ""
     ) throws(Status) -> PlanningContext {
+        guard !terms.at.isEmpty else { return self }
+        let earlier = try self.schedules(
+            before: terms,
+            of: organization,
+            restating: source,
+            except: kept
+        )
+        return self.with(try self.outlook(after: earlier, for: nil).store)
+    }
+
+    /// The schedules that such a request is planned on.
+    func schedules(
+        before terms: ChangeTerms,
+        of organization: String,
+        restating source: String? = nil,
+        except kept: String = ""
+    ) throws(Status) -> [StoredChangeSet] {
         guard let schedule = try ScheduledTime(terms.at, of: organization, in: self) else {
-            return self
+            return []
         }
-        let earlier = self.store.schedules(of: organization, until: schedule.time).filter {
+        return self.store.schedules(of: organization, until: schedule.time).filter {
             !$0.set.environments.contains(kept)
                 && !(schedule.mayRepeat($0.set, by: self.caller) && $0.set.source == source)
         }
-        return self.with(try self.outlook(after: earlier, for: nil).store)
     }
 
     /// The outlook that a new schedule builds on, which must lack nothing.

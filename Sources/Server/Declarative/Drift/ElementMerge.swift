@@ -58,16 +58,16 @@ struct ElementMerge {
             )
         else { return nil }
         self.document = result.document
-        self.contested = (result.sharesUsers ? Array(digests.keys) : contested).sorted()
+        self.contested = (result.isContested ? Array(digests.keys) : contested).sorted()
     }
 
-    /// - Returns: the object, and whether it has elements of both sides for the same users.
+    /// - Returns: the object, and whether both sides have decided about the same users.
     private static func merged(
         _ versions: [ObjectFields],
         of flag: Flag?,
         group: FileGroup?,
         statesGroups: Bool
-    ) throws -> (document: Value, sharesUsers: Bool)? {
+    ) throws -> (document: Value, isContested: Bool)? {
         guard var flag else {
             let all = try versions.map { try SegmentDefinition(document: $0.document()) }
             let merge = SegmentMerge(mine: all[0], theirs: all[1], base: all[2])
@@ -86,22 +86,11 @@ struct ElementMerge {
         }
         var audience: Audience?
         let hasWeights = flag.phase != nil || !flag.targeting.weights.isEmpty
-        let editsMovedList =
-            flag.release == nil && !flag.audience.isEverybody
-            && Audience.fields.contains { _, list in
-                all[0].audience[keyPath: list] != all[2].audience[keyPath: list]
-                    && flag.audience[keyPath: list] != flag.rolloutAudience[keyPath: list]
-            }
+        let editsMovedList = flag.storesList(editedIn: all[0].audience, since: all[2].audience)
+        var edit = AudienceMerge(mine: all[0].audience, base: all[2].audience)
         if let group {
-            guard
-                let lists = flag.audience(
-                    merging: all[0].audience,
-                    into: group.audience,
-                    since: all[2].audience
-                )
-            else { return nil }
             flag = group.flag(
-                with: lists,
+                with: edit.merged(into: group.audience),
                 at: all[0].rollout == all[2].rollout ? group.share : all[0].rollout
             )
             // The audience also limits the rules of the files, so it stays for them, as a group without users.
@@ -109,12 +98,7 @@ struct ElementMerge {
             (all[0].rollout, all[2].rollout) = (.none, .none)
         } else if flag.hasGroupRules, !flag.audience.isEverybody, !editsMovedList {
             // An audience before groups is none of them, so its lists are merged alone.
-            audience = flag.audience(
-                merging: all[0].audience,
-                into: flag.audience,
-                since: all[2].audience
-            )
-            guard audience != nil else { return nil }
+            audience = edit.merged(into: flag.audience)
             (all[0].audience, all[2].audience) = (flag.audience, flag.audience)
         } else if editsMovedList
             || hasWeights && flag.release == nil && flag.hasMovedAudience
@@ -122,14 +106,8 @@ struct ElementMerge {
         {
             // The same for the lists of the rollout's group within it, and for the users that weights divide.
             var groups = FlagGroups(flag)
-            guard groups.isExact,
-                let lists = flag.audience(
-                    merging: all[0].audience,
-                    into: flag.rolloutAudience,
-                    since: all[2].audience
-                )
-            else { return nil }
-            groups.rolloutAudience = lists
+            guard groups.isExact else { return nil }
+            groups.rolloutAudience = edit.merged(into: flag.rolloutAudience)
             (flag, all[0].audience) = (groups.stored(), all[2].audience)
         } else if all[0].audience != all[2].audience, flag.audience != all[2].audience,
             !statesGroups,
@@ -155,24 +133,47 @@ struct ElementMerge {
             merged.audience = audience
             merged.replaceMovedAudience(since: flag.audience)
         }
-        return (merged.definition.document, merge.hasBothEdits)
+        return (merged.definition.document, merge.hasBothEdits || edit.isContested)
+    }
+}
+
+/// The edit of an audience by files, which others can have edited too.
+private struct AudienceMerge {
+    let mine: Audience
+    let base: Audience
+    /// Whether a list of the files has replaced one of others.
+    private(set) var isContested = false
+
+    init(mine: Audience, base: Audience) { (self.mine, self.base) = (mine, base) }
+
+    /// The lists with the edits of both sides; the files decide where one version is empty, which means everybody.
+    mutating func merged(into theirs: Audience) -> Audience {
+        var result = theirs
+        for (_, list) in Audience.fields {
+            let (own, other) = (self.mine[keyPath: list], theirs[keyPath: list])
+            let old = self.base[keyPath: list]
+            guard own != old, own != other else { continue }
+            let merged = ListMerge(mine: own, theirs: other, base: old) { $0 }.merged
+            let isReplaced = other != old && [own, other, old, merged].contains([])
+            result[keyPath: list] = isReplaced ? own : merged
+            self.isContested = self.isContested || isReplaced
+        }
+        return result
     }
 }
 
 extension Flag {
-    /// The merge of two edits of an audience; `nil` if they conflict.
-    fileprivate func audience(
-        merging mine: Audience,
-        into own: Audience,
-        since base: Audience
-    ) -> Audience? {
-        let lists = [mine, own, base].map { audience in
-            var bare = self.definition
-            (bare.audience, bare.targeting.rules) = (audience, [])
-            return bare
-        }
-        let merge = FlagMerge(mine: lists[0], theirs: self.with(lists[1]), base: lists[2])
-        return merge.conflicts.isEmpty ? merge.merged.audience : nil
+    /// Whether its rules store a list that files have edited, beside an audience or another condition of the rollout.
+    fileprivate func storesList(editedIn mine: Audience, since base: Audience) -> Bool {
+        guard self.release == nil, self.hasGroupRules else { return false }
+        let stored = self.rolloutAudience
+        let isOwn =
+            !self.audience.isEverybody || !self.hasMovedAudience && stored.sharesEntry(with: base)
+        return isOwn
+            && Audience.fields.contains { _, list in
+                mine[keyPath: list] != base[keyPath: list]
+                    && self.audience[keyPath: list] != stored[keyPath: list]
+            }
     }
 
     /// The share of the group or rule that has a condition; `nil` if it has none.

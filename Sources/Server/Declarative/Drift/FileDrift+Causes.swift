@@ -33,10 +33,11 @@ package enum DriftCause: Hashable, Sendable {
 
     var isStop: Bool { if case .turnedOff = self { true } else { false } }
 
-    var isSchedule: Bool { if case .scheduled = self { true } else { false } }
+    /// Whether it is a schedule.
+    package var isSchedule: Bool { if case .scheduled = self { true } else { false } }
 
     /// Whether it is a change or a schedule that somebody made after a revision.
-    func isLater(than revision: Revision) -> Bool {
+    package func isLater(than revision: Revision) -> Bool {
         switch self {
         case .rollback(let own), .turnedOff(let own), .scheduled(let own): own > revision
         case .unchanged, .merged, .ignored, .archived: false
@@ -112,7 +113,7 @@ extension FileDrift {
 
     /// The warning about it.
     ///
-    /// - Parameter stops: the causes that its fields would have without a source.
+    /// - Parameter stops: the fields whose differences would end an "off".
     func warning(in current: CurrentState, stops: [String: DriftCause]) -> Phrase {
         let revisions = self.fields.compactMap { stops[$0] }.filter(\.isStop).map(
             \.inAnswers.revision
@@ -127,7 +128,7 @@ extension FileDrift {
         case .merged:
             self.fields.isEmpty ? .editedListStays(subject) : naming(.driftInList(subject))
         case .ignored: .editIgnored(subject)
-        case .rollback: .driftOfRollback(subject, self.revision)
+        case .rollback: naming(.driftOfRollback(subject, self.revision))
         case .turnedOff:
             self.wayOutOfStop.map { .driftOfStop(subject, self.revision, $0) }
                 ?? .driftOfAudience(subject, self.revision)

@@ -25,7 +25,7 @@ struct FileGroup {
     /// `nil` if a merge of the audience and of the rollout is enough, or if the flag's groups cannot be edited one by one.
     ///
     /// - Parameters:
-    ///   - stated: the audiences that the group can have, the latest first.
+    ///   - stated: the audiences that the group can have, the most likely first.
     ///   - isStated: whether files have written a rule.
     ///   - hasStatedShare: whether the flag's rollout is the one of those files.
     init?(
@@ -54,7 +54,8 @@ struct FileGroup {
         // Others can have edited the lists of the group, or replaced them.
         let (lists, rest) = groups.main.condition.audienceAndRest
         let isOpen = wanted.share == nil && lists.isEverybody
-        let overlaps = rest.isEmpty && (isOpen || lists.sharesEntry(with: stated[0]))
+        let overlaps =
+            rest.isEmpty && (isOpen || stated.prefix(2).contains(where: lists.sharesEntry))
         let isOnly = wanted.share == nil && groups.others.isEmpty
         let isEdited = overlaps || rest.isEmpty && (hasStatedShare || isOnly)
         // Without a share in the files, nothing tells their group from a pilot within the rollout.
@@ -82,13 +83,25 @@ struct FileGroup {
         (self.flag, self.groups, self.wanted) = (flag, groups, wanted)
     }
 
-    /// The group of a source's last files, or of those before if the last still wait.
-    init?(in flag: Flag, for item: DesiredState.PlacedFlag, after base: SourceRecord) {
+    /// The group of a source's last files that took effect, or else of its last files or of those before.
+    init?(
+        in flag: Flag,
+        for item: DesiredState.PlacedFlag,
+        after base: SourceRecord,
+        hasRun: SourceMerge.HasRun
+    ) {
         let file = item.fields
         let known =
             flag.items(standingFor: Flag.Field.plans.rawValue)
             + flag.audience.clauses.flatMap(\.values)
-        let stated = [base.hashes, base.hashes.merging(base.earlier) { $1 }].compactMap { hashes in
+        let present = ObjectFields(FileForm(of: file).listing(flag).definition.document)
+        var settled: [String: String] = [:]
+        for name in ObjectFields.audienceNames {
+            let hash = SourceRecord.hash(of: name, in: present)
+            settled[name] = base.settled(name, present: hash, hasRun)
+        }
+        let versions = [settled, base.hashes, base.hashes.merging(base.earlier) { $1 }]
+        let stated = versions.compactMap { hashes in
             var lists: [String: Value] = [:]
             for name in ObjectFields.audienceNames {
                 guard let digest = base.list(hashed: hashes[name]) else { return Audience?.none }

@@ -27,7 +27,8 @@ struct FlagView {
         for item: DesiredState.PlacedFlag,
         wanted: FlagDefinition,
         after base: SourceRecord,
-        isScheduled: Bool
+        isScheduled: Bool,
+        hasRun: SourceMerge.HasRun
     ) {
         let (rules, rollout) = (Flag.Field.rules.rawValue, Flag.Field.rollout.rawValue)
         guard !flag.isArchived, let last = base.list(hashed: base.hashes[rules]) else { return nil }
@@ -51,7 +52,8 @@ struct FlagView {
         let others = ObjectFields.audienceNames + [Flag.Field.onVariation.rawValue]
         // A revert could not take the share out of a schedule that has it as a rule.
         let editsGroup = hasOneGroup && (sendsShare ? !isScheduled : others.contains(where: sends))
-        let group = editsGroup ? FileGroup(in: self.flag, for: item, after: base) : nil
+        let group =
+            editsGroup ? FileGroup(in: self.flag, for: item, after: base, hasRun: hasRun) : nil
         // Files that ignore the rules leave it to them who the rollout is for.
         let mayAdd = statesRules && group?.canBeAdded(withNewShare: sendsShare) == true
         self.group = group?.isAbsent == false || mayAdd ? group : nil

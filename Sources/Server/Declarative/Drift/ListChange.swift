@@ -1,5 +1,4 @@
 internal import Flags
-internal import Merging
 
 /// What the files of a named source do to one list.
 struct ListChange: Sendable {
@@ -12,7 +11,7 @@ struct ListChange: Sendable {
 
     /// The keys of the elements that the files have changed.
     var edited: Set<String> {
-        Self.keys(differing: self.last.entries, ListDigest(of: self.file).entries)
+        ListDigest.keys(differing: self.last.entries, ListDigest(of: self.file).entries)
     }
 
     /// The list that a schedule states afterwards, and whether the files have changed an element that it changes.
@@ -24,26 +23,13 @@ struct ListChange: Sendable {
     ) -> (list: [Value], isOverruled: Bool) {
         let (own, old) = (ListElement.all(in: stated), ListElement.all(in: self.before))
         let touched = self.edited.union((own + old).filter(isEdited).map(\.key))
-        let scheduled = Self.keys(
-            differing: own.map { ($0.key, $0.content) },
-            old.map { ($0.key, $0.content) }
-        )
+        let scheduled = own.keys(differingFrom: old)
         guard !scheduled.isSubset(of: touched) else { return (self.after, !scheduled.isEmpty) }
-        let merge = ListMerge(
-            mine: own,
-            theirs: ListElement.all(in: self.after),
-            base: old.filter { !touched.contains($0.key) }
-                + own.filter { touched.contains($0.key) },
-            id: \.key
+        let merged = own.merged(
+            with: ListElement.all(in: self.after),
+            since: old,
+            yielding: touched
         )
-        return (ListElement.list(of: merge.merged), !scheduled.isDisjoint(with: touched))
-    }
-
-    private static func keys(
-        differing first: [(key: String, content: String)],
-        _ second: [(key: String, content: String)]
-    ) -> Set<String> {
-        let sides = [first, second].map { Set($0.map { [$0.key, $0.content] }) }
-        return Set(sides[0].symmetricDifference(sides[1]).map { $0[0] })
+        return (ListElement.list(of: merged), !scheduled.isDisjoint(with: touched))
     }
 }

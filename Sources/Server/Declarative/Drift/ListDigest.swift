@@ -93,6 +93,15 @@ package struct ListDigest: Equatable, Sendable {
         return ListDigest(text: entries.joined(separator: ","))
     }
 
+    /// The keys of the entries that only one of two lists has, or that have another content.
+    static func keys(
+        differing first: [(key: String, content: String)],
+        _ second: [(key: String, content: String)]
+    ) -> Set<String> {
+        let sides = [first, second].map { Set($0.map { [$0.key, $0.content] }) }
+        return Set(sides[0].symmetricDifference(sides[1]).map { $0[0] })
+    }
+
     private static let hashDigits = 12
 
     /// A hash that is short, and still unlikely to repeat among the elements of the longest list.

@@ -1,5 +1,6 @@
 internal import BanderaReleases
 internal import Flags
+internal import Merging
 
 /// An item of a list in a document, or one ID of a target, also if a rule stores that.
 struct ListElement: Equatable {
@@ -47,6 +48,9 @@ struct ListElement: Equatable {
         }
     }
 
+    /// Whether it is a rule that stores a group, or an ID that a rule stores.
+    var isGenerated: Bool { self.origin != nil || self.content.hasSuffix(Self.groupMark) }
+
     /// The name in `ObjectFields` of the override that a rule stores.
     var overrideName: String? {
         guard self.origin == .overrides, case .string(let id)? = self.id,
@@ -77,5 +81,29 @@ struct ListElement: Equatable {
                 return rule.document
             }
         }
+    }
+}
+
+extension [ListElement] {
+    /// The keys of the elements that only one of two lists has, or that have another content.
+    func keys(differingFrom other: [ListElement]) -> Set<String> {
+        ListDigest.keys(
+            differing: self.map { ($0.key, $0.content) },
+            other.map { ($0.key, $0.content) }
+        )
+    }
+
+    /// The merge of its edits with those of another list, which also decides the elements with some keys.
+    func merged(
+        with theirs: [ListElement],
+        since base: [ListElement],
+        yielding keys: Set<String>
+    ) -> [ListElement] {
+        ListMerge(
+            mine: self,
+            theirs: theirs,
+            base: base.filter { !keys.contains($0.key) } + self.filter { keys.contains($0.key) },
+            id: \.key
+        ).merged
     }
 }

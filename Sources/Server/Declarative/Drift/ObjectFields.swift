@@ -31,7 +31,7 @@ package struct ObjectFields: Sendable {
                     self.values[Self.name(override.level, override.subject)] =
                         override.document.json
                 }
-            } else if field.name != "revision" {
+            } else if !["revision", Flag.Field.archived.rawValue].contains(field.name) {
                 self.values[field.name] = field.value.json
                 if Self.isList(field.name) { self.lists[field.name] = field.value.arrayItems }
             }

@@ -23,6 +23,9 @@ struct ObjectMerge {
     private let base: SourceRecord?
     private let change: ObjectChange?
     private let overwrites: Bool
+    /// Whether the files are proposed or scheduled.
+    private let waits: Bool
+    private let schedules: Set<Revision>
     /// The object in the cluster, and as the files would leave it; empty if they are equal.
     private let live: ObjectFields
     private let wanted: ObjectFields
@@ -36,6 +39,7 @@ struct ObjectMerge {
     ///   - flag: the object in the cluster, if it is a flag.
     ///   - view: that flag, if the files see it in another form.
     ///   - protected: the differences that rollbacks and schedules explain.
+    ///   - schedules: those that still wait.
     init(
         _ object: ChangedObject,
         in file: ObjectFields,
@@ -45,11 +49,14 @@ struct ObjectMerge {
         view: FlagView?,
         for request: ApplyRequest,
         protected: [String: DriftCause],
+        schedules: Set<Revision>,
         hasRun: SourceMerge.HasRun,
         isOwed: SourceMerge.IsOwed
     ) {
         (self.object, self.file, self.base, self.change) = (object, file, base, change)
         self.overwrites = request.overwrites
+        self.schedules = schedules
+        self.waits = request.terms.isProposal || !request.terms.at.isEmpty
         // Files without an audience do not differ from a flag whose rules store their last one.
         let endsAudience =
             change == nil && flag?.hasGroupRules == true && !file.values.isEmpty
@@ -81,13 +88,6 @@ struct ObjectMerge {
             }
             self.compare(name, protected: protected[name], movesOtherShare, hasRun, isOwed)
             if self.isLeftOut { return }
-        }
-        if base == nil, let flag, flag.hasMovedAudience {
-            // The first files of a source replace an audience that rules store.
-            let seen = ObjectFields(FileForm(of: file).arranging(flag).definition.document)
-            for name in ObjectFields.audienceNames where self.written.contains(name) {
-                self.record.earlier[name] = SourceRecord.hash(of: name, in: seen)
-            }
         }
         self.mergeLists(of: view?.flag ?? flag, hasRun, isOwed)
         self.noteLists(of: flag)
@@ -191,6 +191,7 @@ struct ObjectMerge {
                     self.warnings.append(.rolloutHasOtherGroup(self.object.phrase(naming: [name])))
                 }
                 if cause == nil, present != settled { self.contested.append(name) }
+                if case .scheduled(let set) = cause { self.record.resume(set, for: key, of: base) }
             }
         } else if self.file[name] == nil, isWhole || ObjectFields.field(of: name) == .overrides {
             // A source removes only the objects and overrides that it has sent.
@@ -210,7 +211,10 @@ struct ObjectMerge {
         _ hasRun: SourceMerge.HasRun,
         _ isOwed: SourceMerge.IsOwed
     ) {
-        guard let base, !self.overwrites, self.live[ObjectFields.existence] != nil else { return }
+        guard let base, !self.overwrites else { return }
+        guard self.live[ObjectFields.existence] != nil else {
+            return self.noteLostAudience(among: ObjectFields.audienceNames, of: flag)
+        }
         var lasts: [String: (hash: String?, list: ListDigest?)] = [:]
         for name in ObjectFields.listNames(of: self.object.kind) where self.causes[name] == nil {
             // The elements of a waiting set count as sent, unless that set must be sent again.
@@ -218,7 +222,18 @@ struct ObjectMerge {
                 !hasRun($0, base.matches(name, in: self.live))
                     && isOwed($0, self.object, base.contestable(name))
             }
-            let last = isSentAgain == true ? base.earlier[name] : base.hashes[name]
+            var last = isSentAgain == true ? base.earlier[name] : base.hashes[name]
+            // A schedule that has an audience in its rules loses all of it, so its edits are written now.
+            if flag?.hasGroupRules == true, ObjectFields.audienceNames.contains(name),
+                !base.matches(name, in: self.file),
+                base.sets[name].map(self.schedules.contains) == true
+            {
+                last = base.settled(
+                    name,
+                    present: SourceRecord.hash(of: name, in: self.live),
+                    hasRun
+                )
+            }
             guard last != self.record.hashes[name] else { continue }
             let earlier = base.list(hashed: last)
             var list = earlier
@@ -257,7 +272,9 @@ struct ObjectMerge {
             ?? ObjectFields(merge.document)
         for (name, digest) in digests {
             if result[name] != self.wanted[name] { self.causes[name] = .merged }
-            self.record.earlier[name] = lasts[name]?.hash
+            self.record.build(name, on: lasts[name]?.hash, of: base)
+            self.written.insert(name)
+            guard self.waits else { continue }
             let adopted = self.adopting(
                 name,
                 in: digest,
@@ -265,7 +282,6 @@ struct ObjectMerge {
             )
             self.record[adopted: name] =
                 adopted == base.list(hashed: lasts[name]?.hash) ? nil : adopted
-            self.written.insert(name)
         }
         self.contested.removeAll { digests[$0] != nil }
         guard !merge.contested.isEmpty else { return }

@@ -1,3 +1,4 @@
+internal import BanderaReleases
 internal import FlagStore
 internal import Flags
 
@@ -66,8 +67,9 @@ struct SourceEdit: Sendable {
         case .updateFlag(let place, let key, var old):
             // Its rules store the audience of earlier files as a group.
             if old.hasGroupRules || self.hasGroups && old.rules != nil,
-                ObjectFields.audienceNames.contains(where: { !self.base.matches($0, in: self.file) }
-                )
+                ObjectFields.audienceNames.contains(where: {
+                    !self.base.matches($0, in: self.file) && !isAwaited($0)
+                })
             {
                 old.remove(Flag.audienceFields.union([.rules]))
                 // Its rollout can be that of another group only because of that audience.
@@ -128,9 +130,11 @@ struct SourceEdit: Sendable {
             // A flag leaves the archive with the fields that it had, so the edits follow.
             var flag = restored
             for case .updateFlag(_, _, let patch) in commands { patch.fill(&flag) }
-            return try edited(flag, mayEnd: false) { wanted throws(FlagsError) in
-                commands.prefix(1) + commands.dropFirst().compactMap(self.remainder)
-                    + [.updateFlag(place, key, try FlagPatch(from: flag, to: wanted))]
+            return try edited(flag, mayEnd: false) { stated throws(FlagsError) in
+                var wanted = Flag(unstored: stated)
+                wanted.replaceMovedAudience(since: flag.audience)
+                return commands.prefix(1) + commands.dropFirst().compactMap(self.remainder)
+                    + [.updateFlag(place, key, try FlagPatch(from: flag, to: wanted.definition))]
             }
         case .putSegment(let place, let item): return try edited(item) { [.putSegment(place, $0)] }
         case .putCompany(let item): return try edited(item) { [.putCompany($0)] }

@@ -26,6 +26,10 @@ package struct SourceMerge: Sendable {
     private let exportRevisions: [ChangedObject: Revision]
     /// The schedules that run before the files.
     private let anticipated: Set<Revision>
+    /// All schedules that wait.
+    private let schedules: Set<Revision>
+    /// The flags of the files as they are before those schedules.
+    private var today: [ChangedObject: Flag] = [:]
     /// The resources of all sources' records, by the name of the record.
     private let resources: [String: [Resource]]
     /// Those records.
@@ -42,11 +46,13 @@ package struct SourceMerge: Sendable {
     /// - Parameters:
     ///   - protected: the differences that rollbacks and schedules explain.
     ///   - anticipated: the schedules that run before the files, in order.
+    ///   - store: the state without them.
     package init(
         _ plan: FilePlan,
         records: SourceRecords,
         protected: DriftCauses,
         anticipated: [StoredChangeSet],
+        store: FlagStore,
         hasRun: HasRun,
         isOwed: IsOwed
     ) {
@@ -54,8 +60,16 @@ package struct SourceMerge: Sendable {
         (self.current, self.exportedSegments) = (plan.current, plan.exportedSegments)
         self.exportRevisions = plan.exportRevisions
         self.anticipated = Set(anticipated.map(\.set.id))
+        self.schedules = Set(
+            plan.desired.flags.prefix(1).flatMap {
+                store.schedules(of: $0.environment.organization)
+            }.map(\.set.id)
+        )
         self.resources = records.resources
         self.stored = self.resources.compactMapValues(SourceRecord.init)
+        for item in anticipated.isEmpty ? [] : plan.desired.flags {
+            self.today[item.object] = store.flag(item.environment, item.definition.key)?.flag
+        }
         for item in plan.desired.segments {
             self.joinRecords(of: item)
             self.forgetPruning(of: item, hasRun)
@@ -93,7 +107,7 @@ package struct SourceMerge: Sendable {
                 fields,
                 changes[object],
                 flag,
-                self.view(of: flag, for: items[object], wanted: definitions[object]),
+                self.view(of: flag, for: items[object], wanted: definitions[object], hasRun),
                 causes,
                 hasRun,
                 isOwed
@@ -240,7 +254,8 @@ package struct SourceMerge: Sendable {
     private func view(
         of flag: Flag?,
         for item: DesiredState.PlacedFlag?,
-        wanted: FlagDefinition?
+        wanted: FlagDefinition?,
+        _ hasRun: HasRun
     ) -> FlagView? {
         guard let flag, let item, !self.request.overwrites,
             let base = self.own(SourceRecord.name(of: item.object))
@@ -257,7 +272,8 @@ package struct SourceMerge: Sendable {
             for: item,
             wanted: wanted ?? flag.definition,
             after: base,
-            isScheduled: isScheduled
+            isScheduled: isScheduled,
+            hasRun: hasRun
         )
     }
 
@@ -284,6 +300,7 @@ package struct SourceMerge: Sendable {
                 view: view,
                 for: self.request,
                 protected: protected,
+                schedules: self.schedules,
                 hasRun: hasRun,
                 isOwed: isOwed
             )
@@ -300,7 +317,11 @@ package struct SourceMerge: Sendable {
         }
         if !merge.written.isEmpty { self.written.insert(object) }
         var record = merge.record
-        if let base { record.keep(self.anticipated, of: base, written: merge.written) }
+        if let base {
+            record.keep(self.anticipated, of: base, written: merge.written)
+        } else if let flag = self.today[object] ?? flag {
+            record.begin(at: flag, writing: merge.written, in: FileForm(of: file))
+        }
         // A record without an export is at least as new as those before its last write.
         let seen = base.flatMap { $0.exported ?? self.resources[id]?.map(\.revision).max() }
         if let revision = self.exportRevisions[object], revision > seen ?? .zero {

@@ -103,12 +103,40 @@ struct SourceRecord: Equatable, Sendable {
         for (key, set) in last.sets {
             if self.hashes[key] != last.hashes[key] || written.contains(key) {
                 let stages = last.allStages(of: key).drop { !anticipated.contains($0.set) }
-                self.stages[key] = stages.isEmpty ? nil : Array(stages)
+                if !stages.isEmpty { self.stages[key] = Array(stages) }
             } else if anticipated.contains(set) || self.sets[key] != nil && last.stages[key] != nil
             {
                 (self.sets[key], self.earlier[key]) = (set, last.earlier[key])
                 self.stages[key] = last.stages[key]
             }
+        }
+    }
+
+    /// Notes the version of a list whose edits are written, and keeps the last that took effect if that one still waits.
+    mutating func build(_ name: String, on hash: String?, of last: SourceRecord) {
+        let settled = self.earlier[name]
+        self.earlier[name] = hash
+        guard let set = last.sets[name], hash == last.hashes[name], settled != hash else { return }
+        self.stages[name] = [Stage(set: set, earlier: settled)]
+    }
+
+    /// Leaves a field to an earlier schedule of the last record, to whose value the files return.
+    mutating func resume(_ set: Revision, for key: String, of last: SourceRecord) {
+        let stages = last.allStages(of: key).drop { $0.set != set }
+        guard let stage = stages.first else { return }
+        (self.sets[key], self.earlier[key]) = (set, stage.earlier)
+        self.stages[key] = stages.count > 1 ? Array(stages.dropFirst()) : nil
+    }
+
+    /// Notes the values that a source's first files replace: those of today, because an earlier schedule can still fail.
+    mutating func begin(at flag: Flag, writing keys: Set<String>, in form: FileForm) {
+        guard !keys.isEmpty else { return }
+        let stored = ObjectFields(flag.definition.document)
+        let seen =
+            flag.hasMovedAudience ? ObjectFields(form.arranging(flag).definition.document) : stored
+        for name in keys where Flag.Field(rawValue: name) != nil {
+            let isAudience = ObjectFields.audienceNames.contains(name)
+            self.earlier[name] = Self.hash(of: name, in: isAudience ? seen : stored)
         }
     }
 

@@ -54,7 +54,7 @@ extension ApplyPlan {
         wanted.settleGroups(of: known)
         var result = known.with(wanted)
         // An experiment does not control its audience, also if rules store that.
-        if known.phase != nil, known.release == nil, known.hasMovedAudience, item.isMerged,
+        if known.phase != nil, known.release == nil, item.isMerged,
             stated.rolloutAudience != known.rolloutAudience
         {
             var groups = FlagGroups(result)

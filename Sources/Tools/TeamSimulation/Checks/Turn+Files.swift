@@ -200,21 +200,50 @@ extension Turn {
         }
         guard let stored = set.flatMap({ self.before.store.changeSet($0, of: "acme") }),
             stored.set.state == .scheduled,
+            // It is marked as blocked if the creation of its flag was cancelled.
+            old != nil || self.before.obstacles[stored.set.id] == nil,
             let claim = Claims(of: stored.parts).objects[ChangedObject(.flag, id.key, in: id.name)]
         else { return }
-        // Merged with the plans of a colleague, the schedule does not lead to those of the file.
-        let isMerged = stored.plans(of: id, in: self.before).map { $0 != entry.plans } ?? false
-        // A file without a source ends the rules of colleagues, which the schedule only restates.
-        let rules = [old, new].map { Set($0?.targeting.rules ?? []) }
-        let makesRules = stored.rules(of: id).map {
-            !rules[0].symmetricDifference($0).isDisjoint(
-                with: rules[0].symmetricDifference(rules[1])
-            )
+        let (had, has) = (old?.mainPlans ?? [], new.mainPlans)
+        let movesPlans = stored.plans(of: id, in: self.before).map { later in
+            // No plans mean all of them.
+            [later, had, has].contains([])
+                ? later == has && had != has
+                : !had.symmetricDifference(later).isDisjoint(with: had.symmetricDifference(has))
+        }
+        // A file without a source ends the edits of colleagues, which the schedule only restates.
+        func makesEdit<Element: Hashable>(
+            in field: Flag.Field,
+            _ elements: (FlagDefinition) -> [Element]
+        ) -> Bool {
+            guard let later = stored.values(of: id, stating: field).map(elements) else {
+                return true
+            }
+            let lists = [old, new].map { Set($0.map { elements($0.definition) } ?? []) }
+            return !lists[0].symmetricDifference(later)
+                .isDisjoint(with: lists[0].symmetricDifference(lists[1]))
         }
         self.expect(
-            !written.contains {
-                claim.fields.contains($0) && ($0 != .plans || !isMerged)
-                    && ($0 != .rules || makesRules != false)
+            !written.contains { field in
+                guard claim.fields.contains(field) else { return false }
+                return switch field {
+                case .plans: movesPlans ?? true
+                case .rules:
+                    movesPlans == true
+                        || makesEdit(in: field) { flag in
+                            flag.targeting.rules.filter {
+                                !$0.isRolloutCondition || movesPlans == nil
+                            }
+                        }
+                case .targets:
+                    makesEdit(in: field) {
+                        $0.targeting.targets.flatMap { list in
+                            list.values.map { [list.field, $0, list.variation] }
+                        }
+                    }
+                case .variations: makesEdit(in: field) { $0.variations }
+                default: true
+                }
             },
             .earlyLaunch,
             "the scheduled change of \(id) was made now"
@@ -223,13 +252,13 @@ extension Turn {
 }
 
 extension StoredChangeSet {
-    /// The rules that its last patch of a flag states.
-    fileprivate func rules(of id: FlagID) -> [Rule]? {
-        self.parts.compactMap { part -> [Rule]? in
+    /// The values in its last patch of a flag that states a field.
+    fileprivate func values(of id: FlagID, stating field: Flag.Field) -> FlagDefinition? {
+        self.parts.compactMap { part -> FlagDefinition? in
             guard case .updateFlag(id.environment, FlagKey(id.key), let patch) = part.command else {
                 return nil
             }
-            return patch.rules
+            return patch.fields.contains(field) ? patch.values : nil
         }.last
     }
 

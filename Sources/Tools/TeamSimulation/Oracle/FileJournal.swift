@@ -19,9 +19,13 @@ struct FileJournal {
         /// Follows the plans from the last entry, `old`, to this one.
         mutating func notePlans(of id: FlagID, since old: Base?, _ turn: Turn) {
             let present = turn.before.flag(id)?.mainPlans
+            // Git can return to plans whose schedule still waits.
+            let isAwaited =
+                old?.earlierPlans.contains(self.entry.plans) == true
+                && turn.answer?.awaitsSchedule(of: .plans, in: id) == true
             if let old, old.entry.plans == self.entry.plans {
                 (self.earlierPlans, self.isPending) = (old.earlierPlans, old.isPending)
-            } else if turn.done == nil {
+            } else if turn.done == nil || isAwaited {
                 self.earlierPlans =
                     (old?.earlierPlans ?? []) + [
                         old?.entry.plans ?? Set(turn.before.flag(id)?.audience.plans ?? [])
@@ -119,20 +123,28 @@ struct FileJournal {
             let isProposed = answer.body["state"] == "proposed"
             base.timed = old?.timed ?? []
             if call.isScheduled {
-                if isProposed { base.timed.formUnion(edited ?? Flag.Field.inOrder) }
+                // The creation of a flag has all its fields.
+                let fields = turn.before.flag(id) == nil ? nil : edited
+                if isProposed { base.timed.formUnion(fields ?? Flag.Field.inOrder) }
             } else {
                 let missed = Array(isProposed ? base.timed : [])
                 for field in (edited ?? Flag.Field.inOrder) + base.proposed.keys + missed {
                     // A proposed value that a schedule holds back is still to be written.
-                    let isHeldBack = answer.body["drift"].items.contains {
-                        $0["subject"].text == id.key && $0["cause"] == "scheduled"
-                            && $0["fields"].items.contains(.string(field.rawValue))
-                    }
-                    guard !isHeldBack else { continue }
+                    guard !answer.awaitsSchedule(of: field, in: id) else { continue }
                     base.proposed[field] = isProposed ? set : nil
                 }
             }
             self.bases[id] = base
+        }
+    }
+}
+
+extension Answer {
+    /// Whether files have left a field of a flag to a schedule.
+    fileprivate func awaitsSchedule(of field: Flag.Field, in id: FlagID) -> Bool {
+        self.body["drift"].items.contains {
+            $0["subject"].text == id.key && $0["cause"] == "scheduled"
+                && $0["fields"].items.contains(.string(field.rawValue))
         }
     }
 }
