@@ -36,6 +36,15 @@ struct BypassedStopsTests {
         try self.admin.run("segment add blocked ana")
     }
 
+    @Test func aBlockNamesTheCompaniesThatPassIt() throws {
+        let target = ", targets: [{variation: 'on', attribute: company, values: [globex]}]"
+        try self.send("apply", ["blocked": ["bob"]], Self.off(for: "blocked") + target)
+        let warnings = try self.admin.command("segment add blocked ana").error
+        #expect(warnings.contains(#"stays on for "globex", also where segment blocked matches"#))
+        try self.admin.run("flag off pay --segment blocked")
+        #expect(try self.served("ana --company globex") == [false])
+    }
+
     @Test(arguments: ["", "--source git"], [1, 17_000])
     func aRenamedBlocklistNeedsTheIDsOfPeople(options: String, size: Int) throws {
         let ids = (0..<size).map { "u\($0)" }
@@ -56,6 +65,8 @@ struct BypassedStopsTests {
         arguments: [
             Self.off(for: "fraud"), "rollout_percentage: 100",
             Self.off(for: "blocked") + ", targets: [{variation: 'on', values: [ana]}]",
+            Self.off(for: "blocked")
+                + ", targets: [{variation: 'on', attribute: company, values: [globex]}]",
             Self.off(for: "blocked")
                 + ", overrides: [{level: user, subject: ana, variation: 'on'}]",
         ],

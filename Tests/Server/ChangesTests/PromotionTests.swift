@@ -99,6 +99,71 @@ struct PromotionTests {
         #expect(try admin.run("evaluate pay --user ana")["value"] == false)
     }
 
+    @Test func includedRulesOrphanNoScheduledBlock() throws {
+        let admin = try self.blocklist(then: "'stop: segment fraud -> off'")
+        let id = try admin.run("segment add blocked ana --at 2h")["id"]
+        #expect(try admin.refusal("\(self.promote) --include rules").contains("\(id)"))
+    }
+
+    @Test func includedRulesReplaceNoBlocklist() throws {
+        let admin = try self.blocklist(then: "'stop: segment blocked -> off'")
+        try admin.run("segment add blocked ana")
+        let refusal = try admin.refusal("\(self.promote) --replace-segments --include rules")
+        #expect(refusal.contains(#"would lose "ana":"#))
+    }
+
+    @Test(arguments: ["", "--propose"])
+    func aProposedPromotionIsMarkedByABlockThatItWouldOrphan(option: String) throws {
+        let admin = try self.blocklist(then: "'stop: segment fraud -> off'")
+        let (author, reviewer) = (try admin.addMember("luis"), try admin.addMember("rita"))
+        let id = try author.run("\(self.promote) --propose")["id"]
+        var answer = try author.run("segment add blocked ana --at 2h \(option)")
+        if !option.isEmpty { answer = try reviewer.run("proposal approve \(answer["id"]) --yes") }
+        #expect(answer["warnings"].description.contains(" \(id)"), "\(answer)")
+        #expect(try reviewer.refusal("proposal approve \(id) --yes").contains("segment blocked"))
+    }
+
+    @Test func anApprovalOrphansNoBlockOfItsOwnTime() throws {
+        let admin = try self.blocklist(then: "'stop: segment fraud -> off'")
+        let (author, reviewer) = (try admin.addMember("luis"), try admin.addMember("rita"))
+        let set = try author.run("\(self.promote) --propose --at 2h")
+        try admin.run("segment add blocked ana --at \(set["at"].string)")
+        #expect(
+            try reviewer.refusal("proposal approve \(set["id"]) --yes").contains("segment blocked")
+        )
+    }
+
+    @Test func aScheduledPromotionEndsNoScheduledBlock() throws {
+        let admin = try self.blocklist(then: "'stop: segment blocked -> off'")
+        try admin.run("segment add blocked ana --at 1h")
+        let refusal = try admin.refusal("\(self.promote) --replace-segments --at 2h")
+        #expect(refusal.contains(#"would lose "ana":"#))
+    }
+
+    @Test func aPromotedCompanyPassesNoBlock() throws {
+        let admin = try self.blocklist(then: "'stop: segment blocked -> off'")
+        try admin.run("segment add blocked ana")
+        try admin.run("flag on pay --company globex -e acme/staging")
+        #expect(try admin.refusal(self.promote).contains(#"might no longer be off for "ana":"#))
+        try admin.run("flag off pay --segment blocked")
+        try admin.run(self.promote)
+        #expect(try admin.run("evaluate pay --user ana --company globex")["value"] == false)
+    }
+
+    @Test func aReplacedListEndsNoExclusion() throws {
+        let admin = try Acme.startWithStaging()
+        try admin.run("segment add testers ana bob -e acme/staging")
+        try admin.run("flag create pay -e acme/staging")
+        try admin.run("flag on pay --segment testers -e acme/staging")
+        try admin.run(self.promote)
+        try admin.run("segment put testers --exclude bob")
+        let replace = "\(self.promote) --replace-segments"
+        #expect(try admin.refusal(replace).contains(#"no longer exclude "bob":"#))
+        try admin.run("segment remove testers bob -e acme/staging")
+        try admin.run(replace)
+        #expect(try admin.run("segment get testers")["included"] == ["ana"])
+    }
+
     @Test func aReplacedBlocklistLosesOnlyPromotedIDs() throws {
         let admin = try self.blocklist(then: "'stop: segment blocked -> off'")
         let replace = "\(self.promote) --replace-segments"

@@ -49,7 +49,7 @@ package final class SegmentIndex {
     }
 
     /// The entries of a whole segment.
-    func entries(_ list: List, of key: String) -> Set<Value> {
+    package func entries(_ list: List, of key: String) -> Set<Value> {
         if let known = self.sets[list]?[key] { return known }
         guard let root = self[key] else { return [] }
         var bare = SegmentDefinition(key: key)

@@ -8,9 +8,9 @@ package struct SegmentReach {
     package struct Lead: Hashable {
         /// Those who are named by the segment's attribute.
         package fileprivate(set) var ids: Set<Value> = []
-        /// Whether a rule that names no such IDs is new, or has come ahead.
+        /// Whether a rule that names no such IDs is new or has come ahead, or a list has a new group of users, such as a company.
         package fileprivate(set) var hasNewRule = false
-        /// Whether such a rule was ahead already and has other users, or lists of another attribute have more.
+        /// Whether such a rule was ahead already and has other users, or lists have more single users.
         package fileprivate(set) var hasMoreUsers = false
 
         /// Whether it is sure to take nobody from the segment.
@@ -56,6 +56,12 @@ package struct SegmentReach {
         }
     }
 
+    /// The values of other attributes that the flag names ahead of one of `stopping`, such as companies ahead of users.
+    package func others(passing key: String) -> Set<Value> {
+        let field = self.segments[key]?.field
+        return Set(self.testers.lazy.filter { $0[0] != field }.map { .string($0[1]) })
+    }
+
     /// Those of some IDs that the flag also names outside one of `giving`.
     package func ids(givenBesides key: String, among ids: Set<Value>) -> Set<Value> {
         guard !ids.isEmpty, let field = self.segments[key]?.field else { return [] }
@@ -93,7 +99,11 @@ package struct SegmentReach {
         if self.flag.targeting != before.flag.targeting {
             let added = self.testers.subtracting(before.testers)
             lead.ids.formUnion(added.filter { $0[0] == field }.map { .string($0[1]) })
-            if added.contains(where: { $0[0] != field }) { lead.hasMoreUsers = true }
+            let others = Set(added.map { $0[0] }).subtracting([field])
+            guard others.isSubset(of: [Flag.targetingKeyName]) else {
+                return Lead(hasNewRule: true)
+            }
+            if !others.isEmpty { lead.hasMoreUsers = true }
         }
         lead.ids.subtract(before.ids(passing: key, among: lead.ids))
         return lead

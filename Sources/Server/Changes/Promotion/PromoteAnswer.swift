@@ -30,7 +30,20 @@ extension PromoteRequest: ChangeSetRequest {
         guard !self.flags.isEmpty else { throw .invalid(.nothingToPromote) }
         for key in self.flags { try promotion.addFlag(FlagKey(key)) }
         try promotion.checkBlocklists(
-            at: try ScheduledTime(self.terms.at, of: self.organization, in: present)?.time
+            at: try ScheduledTime(self.terms.at, of: self.organization, in: present)?.time,
+            after: ScheduledHistory(
+                of: try present.schedules(
+                    before: self.terms,
+                    of: self.organization,
+                    except: self.from
+                ),
+                about: Set(
+                    promotion.replacedSegments.map {
+                        ChangedObject(.segment, $0, in: promotion.target.environment)
+                    }
+                ),
+                in: present
+            )
         )
         promotion.summarize(isLater: self.terms.isLater)
         return promotion.draft

@@ -9,9 +9,10 @@ internal import Service
 extension Promotion {
     /// Refuses to lead a flag past the IDs of a segment for which it is off, unless the source has let them through.
     ///
-    /// - Parameter time: that of the promotion; `nil` is now.
-    func checkBlocklists(at time: Timestamp?) throws(Status) {
-        guard !self.included.contains(.rules) else { return }
+    /// - Parameters:
+    ///   - time: that of the promotion; `nil` is now.
+    ///   - earlier: the schedules before it, as far as they change the replaced segments.
+    func checkBlocklists(at time: Timestamp?, after earlier: ScheduledHistory) throws(Status) {
         let store = self.context.store
         let source = SegmentIndex { [place = self.source] in store.segment(place, $0) }
         let after = SegmentIndex { [place = self.target] in store.segment(place, $0) }.with(
@@ -19,12 +20,7 @@ extension Promotion {
                 if case .putSegment(_, let segment) = $0.command { segment } else { nil }
             }
         )
-        for key in self.replacedSegments where store.isBlocklist(key, in: self.target) {
-            try self.checkReplacement(
-                of: key,
-                losing: after.base.ids(of: key).subtracting(after.ids(of: key))
-            )
-        }
+        for key in self.replacedSegments { try self.checkReplacement(of: key, in: after, earlier) }
         var known: Set<SegmentBypass> = []
         var all: [(FlagKey, SegmentBypass)] = []
         for (flag, wanted) in self.changed {
@@ -32,17 +28,20 @@ extension Promotion {
             for bypass in SegmentBypass.all(from: SegmentReach(of: flag, in: after.base), to: reach)
             where known.insert(bypass).inserted {
                 all.append((flag.key, bypass))
-                guard bypass.isStop, bypass.lead?.hasNewRule != true else { continue }
+                guard bypass.isStop, !self.included.contains(.rules)
+                else { continue }
                 let others = reach.stopping.subtracting([bypass.key])
                 let passed = bypass.entries(.added, in: after).filter { id in
                     !source.ids(of: bypass.key).contains(id)
                         || others.contains { source.ids(of: $0).contains(id) }
                 }
                 guard let ids = passed.names else { continue }
+                let message: Phrase =
+                    bypass.lead?.hasNewRule == true ? .promotionGoesAhead : .promotionPassesBlock
                 throw Status(
                     Refusal(
                         code: .illegalTransition,
-                        message: .promotionPassesBlock(flag.key, self.target, ids, bypass.key)
+                        message: message(flag.key, self.target, ids, bypass.key)
                     )
                 )
             }
@@ -52,12 +51,24 @@ extension Promotion {
         }
     }
 
-    /// The same for a segment that is replaced, and whose IDs no promotion has brought.
-    private func checkReplacement(of key: String, losing ids: Set<Value>) throws(Status) {
+    /// The same for a segment that is replaced, and whose blocked or excluded IDs no promotion has brought.
+    private func checkReplacement(
+        of key: String,
+        in after: SegmentIndex,
+        _ earlier: ScheduledHistory
+    ) throws(Status) {
         let object = ChangedObject(.segment, key, in: self.target.environment)
         var search = SegmentStopSearch(in: object) { $0.source != ChangeSet.promotionSource }
-        search.add(.added, of: ids)
+        if self.context.store.isBlocklist(key, in: self.target) {
+            search.add(.added, of: after.base.ids(of: key).subtracting(after.ids(of: key)))
+        } else {
+            let ended = after.base.entries(.excluded, of: key)
+                .subtracting(after.entries(.excluded, of: key))
+            let hasRules = !after.entries(.rules, of: key).isEmpty
+            search.add(.excluded, of: hasRules ? ended : ended.intersection(after.ids(of: key)))
+        }
         guard search.isOpen else { return }
+        for row in earlier.rows(of: object) { search.take(row) }
         try Status.reading { () throws(LedgerError) in
             try self.context.ledger?.visitChanges(
                 of: object,
@@ -69,9 +80,10 @@ extension Promotion {
                 return search.isOpen
             }
         }
-        guard let names = Set(search.found[.added]?.entries ?? []).names else { return }
-        throw Status(
-            Refusal(code: .illegalTransition, message: .promotionEndsBlock(key, self.target, names))
-        )
+        guard let (edit, found) = search.found.first, let names = Set(found.entries).names else {
+            return
+        }
+        let message: Phrase = edit == .added ? .promotionEndsBlock : .promotionEndsExclusion
+        throw Status(Refusal(code: .illegalTransition, message: message(key, self.target, names)))
     }
 }

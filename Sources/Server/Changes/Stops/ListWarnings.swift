@@ -38,13 +38,17 @@ struct ListWarnings {
                 changed: own.segments,
                 flags: own.flags.sorted().compactMap { before.flag(place, $0)?.flag }
             )
-            return lists.idleEdits(countingRemovals: source == ChangeSet.listSource)
-                + lists.bypasses(countingDoubts: source == ChangeSet.fileSource)
+            return lists.idleEdits(isByHand: source == ChangeSet.listSource)
+                + lists.bypasses(
+                    countingDoubts: [ChangeSet.fileSource, ChangeSet.promotionSource].contains(
+                        source
+                    )
+                )
         }
     }
 
     /// The IDs that join a blocklist or leave a list of pilots, and keep a flag that names them elsewhere.
-    private func idleEdits(countingRemovals: Bool) -> [Phrase] {
+    private func idleEdits(isByHand: Bool) -> [Phrase] {
         Dictionary(grouping: self.changed, by: \.wholeKey).sorted { $0.key < $1.key }.flatMap {
             key,
             parts in
@@ -57,11 +61,15 @@ struct ListWarnings {
             return names.prefix(ChangeImpact.flagsMax).compactMap { name -> Phrase? in
                 guard let reach = self.reach(of: name) else { return nil }
                 if reach.stopping.contains(key) {
-                    return reach.ids(passing: key, among: joined).names.map {
-                        .namedIDsPass(name, $0, key)
+                    if let ids = reach.ids(passing: key, among: joined).names {
+                        return .namedIDsPass(name, ids, key)
                     }
+                    guard isByHand, let others = reach.others(passing: key).names,
+                        !joined.isEmpty
+                    else { return nil }
+                    return .othersPass(name, others, key)
                 }
-                guard countingRemovals, reach.giving.contains(key) else { return nil }
+                guard isByHand, reach.giving.contains(key) else { return nil }
                 return reach.ids(givenBesides: key, among: left).names.map {
                     .namedIDsStay(name, $0, key)
                 }

@@ -88,6 +88,18 @@ extension Phrase {
         es:
             "un flag está apagado para el segmento {0} en {1}, que perdería a {2}: para evitarlo, agrégalos a ese segmento en el origen; para permitirlo, quítalos antes de él en el destino"
     )
+    static let promotionEndsExclusion = Phrase(
+        en:
+            "segment {0} in {1} would no longer exclude {2}: to keep that, exclude them in the source; to end it, add them to the segment in the target first",
+        es:
+            "el segmento {0} en {1} dejaría de excluir a {2}: para evitarlo, exclúyelos en el origen; para permitirlo, agrégalos antes al segmento en el destino"
+    )
+    static let promotionGoesAhead = Phrase(
+        en:
+            "flag {0} in {1} would have more users ahead of segment {3}, and might no longer be off for {2}: to keep that, first turn the flag off for that segment there with 'flag off --segment'; to end it, include the rules",
+        es:
+            "el flag {0} en {1} tendría más usuarios antes del segmento {3}, y podría dejar de estar apagado para {2}: para evitarlo, apaga antes allí el flag para ese segmento con 'flag off --segment'; para permitirlo, incluye las reglas («rules»)"
+    )
     static let promotionPassesBlock = Phrase(
         en:
             "flag {0} in {1} would no longer be off for {2}, from segment {3}: to keep that, add them to the blocklist of the promoted flag in both environments, and name them nowhere ahead of it; to end it, take them out of that segment first, or include the rules",
