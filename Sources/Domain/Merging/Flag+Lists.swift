@@ -22,4 +22,19 @@ extension Flag {
             list.field == attribute && named.contains(id) && isRemoved(list.variation)
         }
     }
+
+    /// Its definition without the IDs that one edit turns off and another no longer names, so that the "off" outlasts that.
+    package func withoutTesters(
+        stoppedIn mine: FlagDefinition,
+        endedIn theirs: Flag
+    ) -> FlagDefinition {
+        let named = Set(FlagRanking(theirs).rows.flatMap(\.listings).map { [$0[0], $0[1]] })
+        var flag = self
+        for row in FlagRanking(self.with(mine)).rows where row.share == .none {
+            guard let list = row.list else { continue }
+            let ended = list.values.filter { !named.contains([list.field, $0]) }
+            flag.unlist(ended, of: list.field, where: self.isOn)
+        }
+        return flag.definition
+    }
 }

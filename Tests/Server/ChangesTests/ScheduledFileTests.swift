@@ -33,6 +33,15 @@ struct ScheduledFileTests {
         #expect(try self.served("ana", "bob", "eva") == [false, true, false])
     }
 
+    @Test(arguments: ["", "--source git"])
+    func aScheduledOffOutlastsTheRemovalOfItsTester(options: String) throws {
+        try self.apply("rollout_percentage: 100, \(self.testers("ana"))", options)
+        try self.admin.run("flag off pay --user ana --at 1h")
+        try self.apply(self.testers("luis"), options)
+        self.admin.cluster.skip(.seconds(3_601))
+        #expect(try self.served("ana", "luis", "eva") == [false, true, true])
+    }
+
     @Test func aRepeatedFileEndsNoListEarly() throws {
         try self.apply(self.testers("ana"))
         try self.apply("targets: []", "--at 1h")

@@ -175,7 +175,8 @@ struct WaitingMerge: Sendable {
         let merge = FlagMerge(
             mine: mine,
             theirs: theirs,
-            base: base.definition,
+            base: set.isSwitch
+                ? base.withoutTesters(stoppedIn: mine, endedIn: theirs) : base.definition,
             addsGroups: set.isSwitch
         )
         guard merge.conflicts.isEmpty, merge.repetitions.isSubset(of: [.enabled, .status]),
