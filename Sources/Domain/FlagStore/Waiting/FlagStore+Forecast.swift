@@ -64,6 +64,13 @@ extension FlagStore {
         since before: FlagStore
     ) -> [Revision: Obstacle] {
         guard self.hasWaitingChanges(in: organization) else { return [:] }
+        let waiting = self.changeSets.claims[organization] ?? [:]
+        // An approval for a time, and a schedule that changes nothing yet, have no effects on their objects.
+        let scheduled = waiting.keys.filter { id in
+            [self, before].map { $0.changeSets[organization, id]?.set.state == .scheduled } == [
+                true, false,
+            ]
+        }.compactMap { self.changeSets[organization, $0] }
         func added(about objects: Set<ChangedObject>?) -> [Revision: Obstacle] {
             let found = self.obstacles(in: organization, at: now, about: objects)
             guard !found.isEmpty else { return found }
@@ -82,14 +89,22 @@ extension FlagStore {
                 }
             )
         }
+        for stored in scheduled {
+            let parts = stored.parts.prefix(ChangeSetLimits.forecastPartsMax)
+            objects.formUnion(parts.flatMap(\.objectsRead))
+            let lists = parts.map(\.object).filter { $0.kind == .segment }
+            objects.formUnion(self.flags(dependingOn: lists, in: organization))
+        }
         let found = added(about: objects)
         // Schedules of other objects can build on one that no longer runs.
-        let waiting = self.changeSets.claims[organization] ?? [:]
         let stopsSchedule = (before.changeSets.claims[organization] ?? [:]).keys.contains {
             (found[$0] != nil || waiting[$0] == nil)
                 && before.changeSets[organization, $0]?.set.at != nil
         }
-        return stopsSchedule ? added(about: nil) : found
+        // The answer to an approval has the obstacle of its own set.
+        return (stopsSchedule ? added(about: nil) : found).filter { id, _ in
+            !scheduled.contains { $0.set.id == id }
+        }
     }
 
     /// The obstacles to schedules and running releases that a change has ended.
@@ -254,10 +269,6 @@ extension [Effect] {
         for effect in self {
             switch effect {
             case .member, .memberRemoved, .token, .environment, .organization: return nil
-            // Its approval keeps files and promotions from dropping its list.
-            case .changeSet(let set)
-            where set.state == .scheduled && set.source == ChangeSet.listSource:
-                return nil
             case .flag(let row):
                 objects.formUnion(
                     ChangePart(.createFlag(row.environment, row.after.definition)).objectsRead
@@ -265,7 +276,11 @@ extension [Effect] {
             case .segment(let environment, let segment):
                 let part = ChangePart(.putSegment(environment, segment.definition))
                 objects.formUnion(part.objectsRead + part.segmentObjects.prefix(1))
-            default: if let change = Alteration(effect) { objects.insert(change.object) }
+            default:
+                guard let object = Alteration(effect)?.object else { continue }
+                // No part names the companies that keep a plan from its removal, or the reverse.
+                if [.company, .plan].contains(object.kind) { return nil }
+                objects.insert(object)
             }
         }
         return objects
