@@ -304,3 +304,15 @@ extension [ChangePart] {
         }.reversed()
     }
 }
+
+extension ChangedObject {
+    /// The object that people see: the whole segment in place of a part.
+    package var shown: ChangedObject {
+        guard self.kind == .segment else { return self }
+        return ChangedObject(
+            .segment,
+            SegmentDefinition.shownKey(of: self.subject),
+            in: self.environment
+        )
+    }
+}

@@ -71,15 +71,3 @@ extension SegmentIndex.List {
         self == .excluded ? \.excluded : \.included
     }
 }
-
-extension ChangedObject {
-    /// The object that people see: the whole segment in place of a part.
-    var shown: ChangedObject {
-        guard self.kind == .segment else { return self }
-        return ChangedObject(
-            .segment,
-            SegmentDefinition.shownKey(of: self.subject),
-            in: self.environment
-        )
-    }
-}

@@ -109,8 +109,13 @@ struct ProtectedChanges: Sendable {
             at: time,
             in: context
         )
-        var outlook = Outlook(context.shared)
-        for stored in context.store.schedules(of: owner) {
+        self.takeSchedules(after: time, about: wholes)
+    }
+
+    /// Compares the differences with the schedules of some flags and whole segments; `nil` is now.
+    private mutating func takeSchedules(after time: Timestamp?, about wholes: Set<ChangedObject>) {
+        var outlook = Outlook(self.context.shared)
+        for stored in self.context.store.schedules(of: self.owner) {
             if let time, let at = stored.set.at, at <= time { continue }
             var parts = Array(stored.parts)
             if stored.isSegmentPatch, wholes.contains(parts[0].object) {
@@ -120,7 +125,7 @@ struct ProtectedChanges: Sendable {
                 }
             }
             if stored.set.source == FilePlan.source {
-                self.awaited.add(stored, about: wholes, in: context.store)
+                self.awaited.add(stored, about: wholes, in: self.context.store)
             }
             for part in parts where self.searches[part.object] != nil {
                 for command in part.command.singleChanges {
@@ -133,7 +138,7 @@ struct ProtectedChanges: Sendable {
                         continue
                     }
                     self.searches[part.object]?.take(
-                        context.store.stating(command, like: file),
+                        self.context.store.stating(command, like: file),
                         of: stored.set
                     )
                 }
