@@ -36,6 +36,19 @@ struct BypassedStopsTests {
         try self.admin.run("segment add blocked ana")
     }
 
+    @Test func anImportNamesTheBlocksThatItEnds() throws {
+        try self.block("")
+        let warnings = try self.admin.command("segment add blocked bob --only --yes").error
+        #expect(warnings.contains(#"segment blocked, which loses "ana""#))
+    }
+
+    @Test func aSwitchNamesTheScheduledBlockThatItPasses() throws {
+        try self.send("apply", ["blocked": ["bob"]], "rules: ['stop: segment blocked -> off']")
+        let id = try self.admin.run("segment add blocked ana --at 1h")["id"]
+        let warnings = try self.admin.command("flag on pay --user ana").error
+        #expect(warnings.contains("change set \(id) will add to segment blocked"), "\(warnings)")
+    }
+
     @Test func aBlockNamesTheCompaniesThatPassIt() throws {
         let target = ", targets: [{variation: 'on', attribute: company, values: [globex]}]"
         try self.send("apply", ["blocked": ["bob"]], Self.off(for: "blocked") + target)

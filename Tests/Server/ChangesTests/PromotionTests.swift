@@ -123,6 +123,13 @@ struct PromotionTests {
         #expect(try reviewer.refusal("proposal approve \(id) --yes").contains("segment blocked"))
     }
 
+    @Test func aScheduledBlockOfAMemberNamesTheProposalThatItStops() throws {
+        let admin = try self.blocklist(then: "")
+        let id = try admin.run("\(self.promote) --propose")["id"]
+        let answer = try admin.run("segment add blocked bob --at 2h")
+        #expect(answer["warnings"].description.contains("this stops proposal \(id)"), "\(answer)")
+    }
+
     @Test func anApprovalOrphansNoBlockOfItsOwnTime() throws {
         let admin = try self.blocklist(then: "'stop: segment fraud -> off'")
         let (author, reviewer) = (try admin.addMember("luis"), try admin.addMember("rita"))
@@ -138,6 +145,16 @@ struct PromotionTests {
         try admin.run("segment add blocked ana --at 1h")
         let refusal = try admin.refusal("\(self.promote) --replace-segments --at 2h")
         #expect(refusal.contains(#"would lose "ana":"#))
+    }
+
+    @Test func aBlockInBothEnvironmentsHolds() throws {
+        let admin = try self.blocklist(
+            then: "'staff: user in ana -> on', 'stop: segment blocked -> off'"
+        )
+        for place in ["staging", "production"] {
+            try admin.run("segment add blocked ana -e acme/\(place)")
+        }
+        #expect(try admin.refusal(self.promote).contains(#"no longer be off for "ana","#))
     }
 
     @Test func aPromotedCompanyPassesNoBlock() throws {

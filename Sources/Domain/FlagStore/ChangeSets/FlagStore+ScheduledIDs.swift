@@ -14,6 +14,24 @@ extension FlagStore {
         id: Revision? = nil,
         passing: @autoclosure () -> (after: SegmentIndex, flags: [(FlagKey, SegmentBypass)])
     ) throws(Refusal) {
+        guard
+            let (flag, set, key) = self.passedSchedule(
+                in: place,
+                after: time,
+                id: id,
+                passing: passing()
+            )
+        else { return }
+        throw Refusal(code: .illegalTransition, message: .orphansSchedule(flag, set, key))
+    }
+
+    /// The first such schedule, with its flag and its segment.
+    package func passedSchedule(
+        in place: EnvironmentID,
+        after time: Timestamp?,
+        id: Revision? = nil,
+        passing: @autoclosure () -> (after: SegmentIndex, flags: [(FlagKey, SegmentBypass)])
+    ) -> (flag: FlagKey, set: Revision, segment: String)? {
         func isLater(_ set: ChangeSet) -> Bool {
             guard let time, let at = set.at else { return true }
             return (at, set.id) > (time, id ?? set.id)
@@ -23,7 +41,7 @@ extension FlagStore {
                 && stored.parts.first?.place == place
                 && isLater(stored.set)
         }
-        guard !patches.isEmpty else { return }
+        guard !patches.isEmpty else { return nil }
         let (after, flags) = passing()
         for stored in flags.isEmpty ? [] : patches {
             guard let patch = SegmentPatch(stored.parts) else { continue }
@@ -35,11 +53,11 @@ extension FlagStore {
                 where !bypass.passed(edit, among: IDSet(ids).values, in: after, isPending: true)
                     .isEmpty
                 {
-                    let message = Phrase.orphansSchedule(flag, stored.set.id, patch.key)
-                    throw Refusal(code: .illegalTransition, message: message)
+                    return (flag, stored.set.id, patch.key)
                 }
             }
         }
+        return nil
     }
 
     /// The same for the approval of files or of a promotion.

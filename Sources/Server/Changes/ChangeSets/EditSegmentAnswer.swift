@@ -92,6 +92,11 @@ extension EditSegmentRequest: ChangeSetRequest {
         {
             draft.warnings.append(.exclusionsStay(self.key, ids))
         }
+        if self.isExclusive, context.store.isBlocklist(self.key, in: place),
+            let ids = IDSet(made.removed).values.names
+        {
+            draft.warnings.append(.blocksEnd(self.key, ids))
+        }
         draft.warnings += list?.warnings ?? []
         draft.reminders = try self.reminders(about: seen, besides: made, in: present)
         return draft

@@ -38,9 +38,10 @@ extension PromoteRequest: ChangeSetRequest {
                     except: self.from
                 ),
                 about: Set(
-                    promotion.replacedSegments.map {
-                        ChangedObject(.segment, $0, in: promotion.target.environment)
-                    }
+                    (promotion.replacedSegments
+                        + promotion.changed.flatMap(\.flag.targeting.segmentKeys)).map {
+                            ChangedObject(.segment, $0, in: promotion.target.environment)
+                        }
                 ),
                 in: present
             )

@@ -7,11 +7,11 @@ internal import Ledger
 internal import Service
 
 extension Promotion {
-    /// Refuses to lead a flag past the IDs of a segment for which it is off, unless the source has let them through.
+    /// Refuses to lead a flag past the IDs of a segment for which it is off, unless they are those of the source, which has let them through.
     ///
     /// - Parameters:
     ///   - time: that of the promotion; `nil` is now.
-    ///   - earlier: the schedules before it, as far as they change the replaced segments.
+    ///   - earlier: the schedules before it, as far as they change its segments.
     func checkBlocklists(at time: Timestamp?, after earlier: ScheduledHistory) throws(Status) {
         let store = self.context.store
         let source = SegmentIndex { [place = self.source] in store.segment(place, $0) }
@@ -31,9 +31,13 @@ extension Promotion {
                 guard bypass.isStop, !self.included.contains(.rules)
                 else { continue }
                 let others = reach.stopping.subtracting([bypass.key])
-                let passed = bypass.entries(.added, in: after).filter { id in
+                let entries = bypass.entries(.added, in: after)
+                var passed = entries.filter { id in
                     !source.ids(of: bypass.key).contains(id)
                         || others.contains { source.ids(of: $0).contains(id) }
+                }
+                if passed.isEmpty {
+                    passed = try self.ownEdits(.added, of: entries, in: bypass.key, earlier)
                 }
                 guard let ids = passed.names else { continue }
                 let message: Phrase =
@@ -57,17 +61,30 @@ extension Promotion {
         in after: SegmentIndex,
         _ earlier: ScheduledHistory
     ) throws(Status) {
+        let isBlocklist = self.context.store.isBlocklist(key, in: self.target)
+        let edit: SegmentBypass.Edit = isBlocklist ? .added : .excluded
+        var lost = after.base.entries(edit.list, of: key).subtracting(
+            after.entries(edit.list, of: key)
+        )
+        if !isBlocklist, after.entries(.rules, of: key).isEmpty {
+            lost.formIntersection(after.ids(of: key))
+        }
+        guard let names = try self.ownEdits(edit, of: lost, in: key, earlier).names else { return }
+        let message: Phrase = isBlocklist ? .promotionEndsBlock : .promotionEndsExclusion
+        throw Status(Refusal(code: .illegalTransition, message: message(key, self.target, names)))
+    }
+
+    /// Those of some entries of a segment of the target whose edit no promotion has made.
+    private func ownEdits(
+        _ edit: SegmentBypass.Edit,
+        of entries: Set<Value>,
+        in key: String,
+        _ earlier: ScheduledHistory
+    ) throws(Status) -> Set<Value> {
+        guard !entries.isEmpty else { return [] }
         let object = ChangedObject(.segment, key, in: self.target.environment)
         var search = SegmentStopSearch(in: object) { $0.source != ChangeSet.promotionSource }
-        if self.context.store.isBlocklist(key, in: self.target) {
-            search.add(.added, of: after.base.ids(of: key).subtracting(after.ids(of: key)))
-        } else {
-            let ended = after.base.entries(.excluded, of: key)
-                .subtracting(after.entries(.excluded, of: key))
-            let hasRules = !after.entries(.rules, of: key).isEmpty
-            search.add(.excluded, of: hasRules ? ended : ended.intersection(after.ids(of: key)))
-        }
-        guard search.isOpen else { return }
+        search.add(edit, of: entries)
         for row in earlier.rows(of: object) { search.take(row) }
         try Status.reading { () throws(LedgerError) in
             try self.context.ledger?.visitChanges(
@@ -80,10 +97,6 @@ extension Promotion {
                 return search.isOpen
             }
         }
-        guard let (edit, found) = search.found.first, let names = Set(found.entries).names else {
-            return
-        }
-        let message: Phrase = edit == .added ? .promotionEndsBlock : .promotionEndsExclusion
-        throw Status(Refusal(code: .illegalTransition, message: message(key, self.target, names)))
+        return Set(search.found[edit]?.entries ?? [])
     }
 }

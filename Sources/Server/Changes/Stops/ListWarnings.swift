@@ -24,7 +24,7 @@ struct ListWarnings {
         for effect in effects {
             if case .segment(let place, let segment) = effect {
                 changed[place, default: ([], [])].segments.append(segment.definition)
-            } else if case .flag(let row) = effect, source != ChangeSet.switchSource,
+            } else if case .flag(let row) = effect,
                 row.before?.targeting.segmentKeys.isEmpty == false
             {
                 changed[row.environment, default: ([], [])].flags.insert(row.after.key)
@@ -38,6 +38,7 @@ struct ListWarnings {
                 changed: own.segments,
                 flags: own.flags.sorted().compactMap { before.flag(place, $0)?.flag }
             )
+            guard source != ChangeSet.switchSource else { return lists.passedBlocks() }
             return lists.idleEdits(isByHand: source == ChangeSet.listSource)
                 + lists.bypasses(
                     countingDoubts: [ChangeSet.fileSource, ChangeSet.promotionSource].contains(
@@ -67,7 +68,12 @@ struct ListWarnings {
                     guard isByHand, let others = reach.others(passing: key).names,
                         !joined.isEmpty
                     else { return nil }
-                    return .othersPass(name, others, key)
+                    // An exception for the segment goes ahead of companies, but not of named users.
+                    let isOfUsers =
+                        self.store.segment(self.place, key)?.definition.field
+                        == Flag.targetingKeyName
+                    let warning = Phrase.othersPass(name, others, key)
+                    return isOfUsers ? .putSegmentFirst(warning) : warning
                 }
                 guard isByHand, reach.giving.contains(key) else { return nil }
                 return reach.ids(givenBesides: key, among: left).names.map {
@@ -75,6 +81,21 @@ struct ListWarnings {
                 }
             }
         }
+    }
+
+    /// The scheduled block that a switch goes ahead of.
+    private func passedBlocks() -> [Phrase] {
+        lazy var all = self.flags.flatMap { flag -> [(FlagKey, SegmentBypass)] in
+            guard let reach = self.reach(of: flag.key) else { return [] }
+            return SegmentBypass.all(from: .init(of: flag, in: self.segments.base), to: reach)
+                .filter { $0.lead != nil }.map { (flag.key, $0) }
+        }
+        let found = self.store.passedSchedule(
+            in: self.place,
+            after: nil,
+            passing: (self.segments, all)
+        )
+        return found.map { [.passesScheduledBlock($0.flag, $0.set, $0.segment)] } ?? []
     }
 
     /// The IDs for which a changed flag no longer follows one of its segments.

@@ -109,9 +109,23 @@ extension Phrase {
     )
     static let othersPass = Phrase(
         en:
-            "flag {0} stays on for {1}, also where segment {2} matches; to put the segment first, turn the flag off for it",
+            "flag {0} stays on for {1}, also where segment {2} matches",
         es:
-            "el flag {0} sigue encendido para {1}, también donde coincide el segmento {2}; para poner primero el segmento, apaga el flag para él"
+            "el flag {0} sigue encendido para {1}, también donde coincide el segmento {2}"
+    )
+    static let putSegmentFirst = Phrase(
+        en: "{0}; to put the segment first, turn the flag off for it",
+        es: "{0}; para poner primero el segmento, apaga el flag para él"
+    )
+    static let passesScheduledBlock = Phrase(
+        en:
+            "flag {0} can stay on for users whom change set {1} will add to segment {2}, because this goes ahead of that segment",
+        es:
+            "el flag {0} puede seguir encendido para usuarios que el conjunto de cambios {1} agregará al segmento {2}, porque esto va antes de ese segmento"
+    )
+    static let blocksEnd = Phrase(
+        en: "a flag is off for segment {0}, which loses {1}",
+        es: "un flag está apagado para el segmento {0}, que pierde a {1}"
     )
     static let exclusionsStay = Phrase(
         en:
