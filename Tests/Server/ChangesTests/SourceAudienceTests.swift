@@ -180,6 +180,14 @@ struct SourceAudienceTests {
         #expect(try self.served("A", "B", "C") == [0, 40, 0])
     }
 
+    @Test func anAudienceAfterAScheduleForEverybodyIsWrittenWhole() throws {
+        try self.commit("A, B")
+        try self.run("update pay --target-plans C", "on pay --if os=ios")
+        try self.commit("", "--at 1h")
+        try self.commit("A, C")
+        #expect(try self.served("A", "B", "C") == [40, 0, 40])
+    }
+
     @Test func firstFilesRevertNoScheduleOfAColleague() throws {
         try self.run("create pay", "on pay")
         let ids = [

@@ -225,7 +225,7 @@ struct ObjectMerge {
             var last = isSentAgain == true ? base.earlier[name] : base.hashes[name]
             // A schedule that has an audience in its rules loses all of it, so its edits are written now.
             if flag?.hasGroupRules == true, ObjectFields.audienceNames.contains(name),
-                !base.matches(name, in: self.file),
+                base.hashes[name] != nil, !base.matches(name, in: self.file),
                 base.sets[name].map(self.schedules.contains) == true
             {
                 last = base.settled(
