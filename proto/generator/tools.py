@@ -12,7 +12,7 @@ from web import Operation
 # Switches that are always on where a method has them.
 ALWAYS = ("explain", "linearizable")
 # Parameters that only programs need.
-HIDDEN = {*ALWAYS, "at_least", "effects_of", "region", "signature", "salt", "overrides", "utc_offsets"}
+HIDDEN = {*ALWAYS, "at_least", "effects_of", "region", "signature", "salt", "overrides", "utc_offsets", "whole"}
 # Longer lists of values cost a model more than the error message that has them.
 ENUM_MAX = 12
 ENVIRONMENT = TEXT | {"description": "organization/environment"}

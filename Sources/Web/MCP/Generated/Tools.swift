@@ -40,7 +40,7 @@ extension Tool {
             switches: [],
             place: "key",
             listing:
-                #"{"name":"list_segments","description":"List the segments (groups of users) that rules can refer to.","inputSchema":{"type":"object","properties":{"environment":{"type":"string","description":"organization/environment"},"after":{"type":"string","description":"Only segments after this key"},"key":{"type":"string","description":"Only the segment with this key"},"limit":{"type":"integer","description":"The maximum number of segments in the response"},"search":{"type":"string","description":"Only segments with all these words in their key or name"},"whole":{"type":"boolean","description":"Give each segment all its IDs, and leave out the parts that store a long list"}},"required":["environment"],"additionalProperties":false},"annotations":{"readOnlyHint":true,"openWorldHint":false}}"#
+                #"{"name":"list_segments","description":"List the segments (groups of users) that rules can refer to.","inputSchema":{"type":"object","properties":{"environment":{"type":"string","description":"organization/environment"},"after":{"type":"string","description":"Only segments after this key"},"key":{"type":"string","description":"Only the segment with this key"},"limit":{"type":"integer","description":"The maximum number of segments in the response"},"search":{"type":"string","description":"Only segments with all these words in their key or name"}},"required":["environment"],"additionalProperties":false},"annotations":{"readOnlyHint":true,"openWorldHint":false}}"#
         ),
         Tool(
             verb: "GET",
