@@ -98,6 +98,11 @@ extension Replica {
         return own != 0 && batch.clusterID != 0 && own != batch.clusterID
     }
 
+    /// Whether the sender of a batch goes on in a second cluster; one that this cluster has replaced is told to halt.
+    package func isFromSecondCluster(_ batch: PeerBatch) -> Bool {
+        batch.refusal?.reason == .otherCluster && !self.store.cluster.supersedes(batch.clusterID)
+    }
+
     /// Whether a refusal is about this process.
     private func isAddressed(by refusal: PeerRefusal) -> Bool {
         let own = self.configuration.local

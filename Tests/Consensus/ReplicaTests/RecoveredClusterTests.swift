@@ -15,6 +15,7 @@ struct RecoveredClusterTests {
         for id in cluster.ids { cluster.kill(id) }
         var survivor = cluster[3].disk
         var store = survivor.ledger
+        let previous = store.cluster.id
         let index = survivor.last.index.advanced(by: 1_000)
         _ = store.resume(
             asCluster: 7,
@@ -51,5 +52,18 @@ struct RecoveredClusterTests {
         #expect((cluster.replica(1).store.cluster.id != 0) == hasApplied)
         cluster.run(3_000) { cluster[1].halt != nil }
         #expect(cluster[1].halt == .superseded(saidBy: NodeID(3)))
+
+        // Its own refusal can cross that message.
+        var batch = PeerBatch()
+        batch.refusal = PeerRefusal(
+            node: NodeID(3),
+            diskID: 0,
+            reason: .otherCluster,
+            incarnation: 0
+        )
+        for id in [previous, previous &+ 1] {
+            batch.clusterID = id
+            #expect(cluster.replica(3).isFromSecondCluster(batch) == (id != previous))
+        }
     }
 }

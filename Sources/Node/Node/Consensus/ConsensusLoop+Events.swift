@@ -33,7 +33,7 @@ extension ConsensusLoop {
         if let clients = batch.vitals?.olderClients, self.links[peer] != nil {
             self.ports?.clientLevels.heard(clients, from: peer, at: self.now)
         }
-        if batch.refusal?.reason == .otherCluster { self.reportForeign(peer) }
+        if self.replica.isFromSecondCluster(batch) { self.reportForeign(peer) }
         if let introduction = batch.introduction { self.heard(introduction, from: peer) }
         if let probe = batch.probe {
             var echo = PeerBatch()
