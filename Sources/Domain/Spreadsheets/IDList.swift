@@ -24,6 +24,12 @@ package struct IDList: Equatable, Sendable {
 
     private static let mail = ["email", "email address", "mail", "correo", "correo electrónico"]
 
+    /// Words that head a single column, but choose none in a table.
+    private static let otherHeadings = [
+        "tenant", "contact", "contacto", "organization", "organisation", "organización",
+        "workspace",
+    ]
+
     /// The usual headings of the values of an attribute; an earlier one is preferred.
     private static func headings(for attribute: String) -> [String] {
         let general = ["id", "identifier", "identificador", "key", "clave"]
@@ -93,8 +99,13 @@ package struct IDList: Equatable, Sendable {
                 var others = rows[header.row].cells
                 others.remove(at: header.column)
                 let isSubstitute = column.isEmpty && Self.isSubstitute(self.heading, for: attribute)
+                let isOfCounts =
+                    column.isEmpty && others.contains { !$0.isEmpty } && Self.canCount(self.heading)
+                    && self.ids.allSatisfy { UInt32($0) != nil }
                 // A table usually begins with the ID of its rows.
-                if isSubstitute, others.prefix(header.column).contains(where: Self.endsInID) {
+                if isOfCounts
+                    || isSubstitute && others.prefix(header.column).contains(where: Self.endsInID)
+                {
                     throw Self.problem(ofColumnsIn: rows[header.row])
                 }
                 self.rival = others.first { heading in
@@ -127,6 +138,13 @@ package struct IDList: Equatable, Sendable {
         }
         return ["", Flag.targetingKeyName].contains(attribute)
             && Self.rank(of: heading, among: Self.mail + ["account", "account id", "cuenta"]) != nil
+    }
+
+    /// Whether a heading can also be that of a number of people, as in `Company,Users`.
+    private static func canCount(_ heading: String) -> Bool {
+        ["users", "usuarios", "customers", "clientes", "accounts", "cuentas"].contains(
+            heading.lowercased()
+        )
     }
 
     /// The refusal of a table in which no column is clearly that of the IDs.
@@ -345,6 +363,8 @@ package struct IDList: Equatable, Sendable {
         if cells.count > titles + 1,
             Self.endsInID(cells[titles]) && !Self.endsInID(cells[titles + 1])
                 || Self.namesCompanies(cells[titles])
+                || cells[titles].first?.isUppercase == true
+                    && Self.rank(of: cells[titles], among: Self.otherHeadings) != nil
         {
             titles += 1
         }

@@ -158,4 +158,16 @@ struct IDListTests {
         let problem = #expect(throws: SheetProblem.self) { try self.ids(text) }
         #expect(problem?.description.contains(cause) == true)
     }
+
+    @Test func aLoneHeadingIsNoID() throws {
+        #expect(try self.ids("Tenant\nglobex\ninitech") == ["globex", "initech"])
+        #expect(try self.ids("Contacts\nana") == ["ana"])
+        #expect(try self.ids("tenant\nglobex") == ["tenant", "globex"])
+    }
+
+    @Test func numbersOfUsersAreNoIDs() throws {
+        let table = "Company,Users\nGlobex,12\nInitech,40"
+        #expect(throws: SheetProblem.self) { try self.ids(table) }
+        #expect(try self.ids(table, column: "Users") == ["12", "40"])
+    }
 }
