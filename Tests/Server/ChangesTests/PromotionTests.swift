@@ -267,4 +267,19 @@ struct PromotionTests {
         try admin.request("POST", "\(Acme.flags)/a/clone", ["new_key": "copy"]).success()
         #expect(try admin.get("\(Acme.flags)/copy")["status"] == "draft")
     }
+
+    @Test func aScheduledBlockHoldsInANestedSegment() throws {
+        let admin = try Acme.startWithStaging()
+        for rules in ["'stop: segment all -> off'", ""] {
+            let file = """
+                segments: [{key: blocked, included: [bob]}, {key: all, rules: [segment blocked]}]
+                flags: [{key: pay, enabled: true, status: active, rollout_percentage: 100, rules: [\(rules)]}]
+                """
+            try admin.command("apply -f - -e acme/staging", input: file)
+            if !rules.isEmpty { try admin.run("\(self.promote) --include rollout,enabled,status") }
+        }
+        try admin.run("segment add blocked ana -e acme/staging")
+        try admin.run("segment add blocked ana --at 1h")
+        #expect(try admin.refusal("\(self.promote) --at 2h").contains(#""ana""#))
+    }
 }

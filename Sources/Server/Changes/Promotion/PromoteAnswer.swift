@@ -37,12 +37,7 @@ extension PromoteRequest: ChangeSetRequest {
                     of: self.organization,
                     except: self.from
                 ),
-                about: Set(
-                    (promotion.replacedSegments
-                        + promotion.changed.flatMap(\.flag.targeting.segmentKeys)).map {
-                            ChangedObject(.segment, $0, in: promotion.target.environment)
-                        }
-                ),
+                about: promotion.guardedSegments,
                 in: present
             )
         )

@@ -7,6 +7,19 @@ internal import Ledger
 internal import Service
 
 extension Promotion {
+    /// The segments of the target whose history `checkBlocklists` can need.
+    var guardedSegments: Set<ChangedObject> {
+        let index = SegmentIndex { [store = self.context.store, place = self.target] in
+            store.segment(place, $0)
+        }
+        let stopping = self.changed.flatMap { SegmentReach(of: $0.flag, in: index).stopping }
+        return Set(
+            (self.replacedSegments + stopping).map {
+                ChangedObject(.segment, $0, in: self.target.environment)
+            }
+        )
+    }
+
     /// Refuses to lead a flag past the IDs of a segment for which it is off, unless they are those of the source, which has let them through.
     ///
     /// - Parameters:
