@@ -399,4 +399,13 @@ struct WaitingListTests {
         for edit in waiting { edit.apply(to: &list) }
         #expect(try self.members(after: 12) == list.sorted(), "\(script)")
     }
+
+    @Test func aBasisIsCheckedAgainstASegmentThatOnlyAScheduleCreates() throws {
+        try self.admin.run("segment add later a --at 1h")
+        let path = "/api/v1/environments/acme/production/segments/later?at=2h"
+        #expect(
+            try self.admin.request("DELETE", path, nil, headers: ["if-match": "1"]).status != 200
+        )
+        #expect(try self.admin.request("DELETE", path, nil).status == 200)
+    }
 }

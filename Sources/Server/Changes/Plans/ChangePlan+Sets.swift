@@ -89,7 +89,7 @@ extension ChangePlan {
             {
                 write.basedOn = nil
             }
-            if self.followsSchedules { try write.checkBasisOfFlag(in: context.store) }
+            if self.followsSchedules { try write.checkBasis(in: context.store) }
             let rights = self.inspect(
                 write,
                 on: run.store,
@@ -260,12 +260,15 @@ extension Command {
 }
 
 extension WriteRequest {
-    /// Compares its basis with today's flag: the log does not get that far if the write needs an earlier schedule.
-    fileprivate func checkBasisOfFlag(in store: FlagStore) throws(Status) {
-        guard case let object = self.part.object, object.kind == .flag, let place = self.part.place
-        else { return }
-        let flag = store.flag(place, FlagKey(object.subject))?.flag
-        guard flag == nil || self.command.isBasedOnFlag else { return }
+    /// Compares its basis with today's object: the log does not get that far if the write needs an earlier schedule.
+    fileprivate func checkBasis(in store: FlagStore) throws(Status) {
+        guard case let object = self.part.object, let place = self.part.place else { return }
+        let flag = object.kind == .flag ? store.flag(place, FlagKey(object.subject))?.flag : nil
+        switch object.kind {
+        case .flag where flag == nil || self.command.isBasedOnFlag: break
+        case .segment where store.segment(place, object.subject) == nil: break
+        default: return
+        }
         try ChangeTerms(basedOn: self.basedOn).checkBasis(
             of: object.phrase,
             changedAt: flag?.revision,
