@@ -101,7 +101,7 @@ extension ApplyRequest: ChangeSetRequest {
                 state: ChangeResponse.planned
             )
             let found = try protected.result(reading: ledger)
-            let causes = found.wholeCauses
+            let causes = found.wholeCauses(of: self.differences)
             // The caller keeps the rules that have drift.
             let written = self.differences.filter {
                 causes[$0.object]?[Flag.Field.rules.rawValue] == nil

@@ -1,3 +1,4 @@
+internal import BanderaClientProtocol
 internal import Declarative
 internal import FlagStore
 internal import Flags
@@ -45,6 +46,26 @@ struct AwaitedIDs: Sendable {
     /// Forgets some segments.
     mutating func remove(_ objects: Set<ChangedObject>) {
         self.edits = self.edits.filter { !objects.contains($0.key) }
+    }
+
+    /// The schedule of each list in which the difference of a stored segment makes a scheduled edit.
+    func causes(of change: ObjectChange) -> [String: DriftCause] {
+        guard let edits = self.edits[change.object.shown] else { return [:] }
+        let (old, new) = (
+            try? SegmentDefinition(document: change.before),
+            try? SegmentDefinition(document: change.after)
+        )
+        var causes: [String: DriftCause] = [:]
+        for edit in edits where causes[edit.list.rawValue] == nil {
+            let ids = new?[keyPath: edit.list.ids] ?? []
+            let (had, has) = (IDSet(old?[keyPath: edit.list.ids] ?? []), IDSet(ids))
+            if ids.contains(where: { edit.joining.contains($0) && !had.contains($0) })
+                || edit.leaving.contains(where: { had.contains($0) && !has.contains($0) })
+            {
+                causes[edit.list.rawValue] = .scheduled(edit.set)
+            }
+        }
+        return causes
     }
 
     /// Takes the scheduled edits out of the segment of a file, and returns the schedule of each list that had some.

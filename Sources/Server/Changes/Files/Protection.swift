@@ -41,8 +41,18 @@ struct Protection: Sendable {
         self.causes = self.adding { !$0.isInList }
     }
 
-    /// The causes for a caller who can only leave whole lists.
-    var wholeCauses: DriftCauses {
+    /// The causes of some differences for a caller who can only leave whole lists.
+    func wholeCauses(of differences: [ObjectChange]) -> DriftCauses {
+        var early: DriftCauses = [:]
+        for change in differences where self.causes[change.object]?[ObjectFields.existence] == nil {
+            var causes = self.awaited.causes(of: change)
+            if let scheduled = self.scheduled[change.object],
+                var flag = try? FlagDefinition(document: change.after)
+            {
+                causes = scheduled.leave(in: &flag)
+            }
+            early[change.object] = causes.isEmpty ? nil : causes
+        }
         let lists = self.segments.mapValues { search in
             Dictionary(
                 uniqueKeysWithValues: search.found.map {
@@ -50,7 +60,9 @@ struct Protection: Sendable {
                 }
             )
         }
-        return self.adding(\.isInList).merging(lists) { $0.merging($1) { first, _ in first } }
+        return [lists, early].reduce(self.adding(\.isInList)) { all, more in
+            all.merging(more) { $0.merging($1) { first, _ in first } }
+        }
     }
 
     /// The differences that would end an "off", by the object that people see.

@@ -54,7 +54,13 @@ package struct FilePlan: Sendable {
     /// The causes of those differences, with each segment in place of its parts.
     ///
     /// As a short list, a long one stays only if there is a cause for its whole difference.
-    package func joining(_ causes: DriftCauses, of organization: String) -> DriftCauses {
+    ///
+    /// - Parameter keepsWholeLists: whether the caller cannot keep single IDs, so that the drift of one part holds the list.
+    package func joining(
+        _ causes: DriftCauses,
+        of organization: String,
+        keepsWholeLists: Bool = false
+    ) -> DriftCauses {
         var causes = causes
         for step in self.steps where step.organization == organization && !causes.isEmpty {
             let object = step.change.object
@@ -62,7 +68,9 @@ package struct FilePlan: Sendable {
                 .map { causes.removeValue(forKey: $0)?.values.first }
             guard let first = parts.first else { continue }
             var own = causes[object] ?? [:]
-            own[ObjectFields.included] = parts.contains(nil) ? nil : first
+            let held = (keepsWholeLists ? [own[ObjectFields.included]] + parts : [])
+                .compactMap(\.self).first { $0.isStop || $0.isSchedule }
+            own[ObjectFields.included] = parts.contains(nil) ? held : first
             let written = ObjectFields(step.difference.before)
                 .written(by: ObjectFields(step.difference.after))
             own = own.filter { written.contains($0.key) }

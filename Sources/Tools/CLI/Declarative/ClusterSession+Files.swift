@@ -92,7 +92,11 @@ extension ClusterSession {
             }
         }
         for (owner, stored) in drift {
-            let causes = plan.joining(FileDrift.causes(of: stored), of: owner)
+            let causes = plan.joining(
+                FileDrift.causes(of: stored),
+                of: owner,
+                keepsWholeLists: true
+            )
             drift[owner] = FileDrift.list(causes, of: owner)
         }
         return drift
