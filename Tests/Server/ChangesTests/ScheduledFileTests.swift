@@ -108,4 +108,47 @@ struct ScheduledFileTests {
             try self.served("ana --company hooli", "bob") == [false, command != "flag off pay"]
         )
     }
+
+    @Test(arguments: ["", "--source git"], ["off", "on"])
+    func aDecisionAboutOneTesterStopsNoLaunch(options: String, decision: String) throws {
+        let launch = "rollout_percentage: 100, \(self.testers("ana, eva"))"
+        try self.apply("rollout_percentage: 0, \(self.testers("ana, bob"))", options)
+        let id = try self.apply(launch, "\(options) --at 1h")["change_set"]
+        let warnings = try self.admin.command("flag \(decision) pay --user eva").error
+        #expect(!warnings.contains("stops"))
+        #expect(warnings.contains("names eva too") == (decision == "off"))
+        try self.admin.run("flag off pay --user bob")
+        try self.apply(launch, options)
+        #expect(try self.served("ana", "eva", "luis") == [true, decision == "on", false])
+        self.admin.cluster.skip(.seconds(3_601))
+        #expect(try self.admin.changeSet(id)["change_set"]["state"] == "applied")
+        try self.apply(launch, options)
+        #expect(
+            try self.served("ana", "bob", "eva", "luis") == [true, false, decision == "on", true]
+        )
+    }
+
+    @Test func filesWhoseOnlyEditIsTurnedOffStop() throws {
+        try self.apply(self.testers("ana"))
+        try self.apply(self.testers("ana, eva"), "--at 1h")
+        #expect(try self.admin.command("flag off pay --user eva").error.contains("this stops"))
+    }
+
+    @Test func filesNameTheTimeOfTheirStoppedSchedule() throws {
+        try self.apply("rollout_percentage: 0")
+        let id = try self.apply("rollout_percentage: 100", "--at 1h")["change_set"]
+        try self.admin.run("flag rollout pay 10")
+        self.admin.cluster.skip(.seconds(5))
+        let file = "flags: [{key: pay, enabled: true, status: active, rollout_percentage: 100}]"
+        let warnings = try self.admin.command("apply -f - --dry-run", input: file).error
+        #expect(warnings.contains("change set \(id), which was stopped"))
+    }
+
+    @Test func anOffHoldsInAFlagThatAScheduleCreates() throws {
+        try self.apply("rollout_percentage: 50", "--at 1h")
+        try self.admin.run("flag off pay --user ana --at 2h")
+        try self.apply("rollout_percentage: 100", "--at 3h")
+        for _ in 1...3 { self.admin.cluster.skip(.seconds(3_601)) }
+        #expect(try self.served("ana", "eva") == [false, true])
+    }
 }

@@ -168,19 +168,27 @@ struct WaitingMerge: Sendable {
             base = base.stating(step.old, of: step.set)
             theirs = theirs.stating(step.new, of: step.set)
         }
-        let mine = base.stating(parts, of: set).definition
+        var mine = base.stating(parts, of: set).definition
         guard found.isEmpty || self.maySettle(found, with: rows, leadingTo: mine, of: set) else {
             return nil
         }
+        // Files have many edits, and do what they would if they were sent now: they end no "off", and can repeat an edit.
+        let isOfFiles = set.source == ChangeSet.fileSource
+        var common = base
+        let asked = mine
+        if isOfFiles { theirs.keepStops(against: &mine, since: &common) }
         let merge = FlagMerge(
             mine: mine,
             theirs: theirs,
             base: set.isSwitch
-                ? base.withoutTesters(stoppedIn: mine, endedIn: theirs) : base.definition,
+                ? base.withoutTesters(stoppedIn: mine, endedIn: theirs) : common.definition,
             addsGroups: set.isSwitch
         )
-        guard merge.conflicts.isEmpty, merge.repetitions.isSubset(of: [.enabled, .status]),
-            merge.repetitions.isEmpty || merge.merged != theirs.definition
+        let isSpent =
+            merge.merged == theirs.definition && (!merge.repetitions.isEmpty || mine != asked)
+            && (!isOfFiles || set.count <= parts.count)
+        guard merge.conflicts.isEmpty, !isSpent,
+            isOfFiles || merge.repetitions.isSubset(of: [.enabled, .status])
         else { return nil }
         // The removal of an override fails if they have moved it.
         if !stated.contains(.overrides) || theirs.targeting.overrides == base.targeting.overrides,

@@ -133,6 +133,7 @@ struct FileComparison: Sendable {
         }
         warnings += plan.supersededSets(of: self.owner, except: ended, in: context)
         if plan.request.terms.at.isEmpty {
+            warnings += plan.stoppedSchedules(of: self.owner, in: context).map(\.english)
             warnings += context.reminders(of: self.owner, removing: plan.ids).map(\.english)
             warnings += (self.source?.reminders(in: context) ?? []).map(\.english)
         }
@@ -260,6 +261,23 @@ extension FilePlan {
                 !context.caller.authority.permits(.overrideBelow, in: place)
             else { return nil }
             return Phrase.filesRemoveOverrides(step.change.object.phrase).english
+        }
+    }
+
+    /// Warnings about scheduled files that a conflict has stopped, if these change one of their flags before their time.
+    fileprivate func stoppedSchedules(of owner: String, in context: PlanningContext) -> [Phrase] {
+        guard self.request.sourceName.isEmpty else { return [] }
+        let written = self.changedObjects
+        return context.store.changeSets(of: owner).compactMap { set in
+            guard set.source == Self.source, set.state == .failed, let at = set.at,
+                at > context.now,
+                let key = set.flags.first(where: { key in
+                    set.environments.contains {
+                        written.contains(ChangedObject(.flag, key, in: $0))
+                    }
+                })
+            else { return nil }
+            return .precedesStoppedFiles(key, set.id, context.scheduledTime(at, of: owner))
         }
     }
 

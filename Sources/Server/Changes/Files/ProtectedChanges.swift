@@ -68,13 +68,17 @@ struct ProtectedChanges: Sendable {
                 open: ObjectFields(change.before).written(by: wanted)
             )
             defer { self.searches[object] = search }
-            if object.kind == .flag, let flag = context.store.flag(place, FlagKey(object.subject)) {
+            if object.kind == .flag {
+                guard let start = earlier.store.flag(place, FlagKey(object.subject)) else {
+                    continue
+                }
                 search.stops = StopSearch(
-                    from: earlier.store.flag(place, flag.flag.key)?.flag ?? flag.flag,
+                    from: start.flag,
                     to: try? FlagDefinition(document: change.after),
                     mustStay: mustStay
                 )
                 for row in earlier.rows(of: object) { search.stops?.take(row) }
+                guard let flag = context.store.flag(place, start.flag.key) else { continue }
                 search.begin(at: flag.flag)
                 if ignoringRollout.contains(object),
                     let file = try? FlagDefinition(document: change.after),

@@ -2,6 +2,12 @@ package import Flags
 
 /// Changes that wait for a time or for approvals.
 extension Phrase {
+    static let precedesStoppedFiles = Phrase(
+        en:
+            "this changes flag {0} now, although the files of change set {1}, which was stopped, were for {2}; to keep that time, use --at",
+        es:
+            "esto cambia el flag {0} ahora, aunque los archivos del conjunto de cambios {1}, que se detuvo, eran para el {2}; para conservar esa hora, usa --at"
+    )
     /// A time as the organization reads it; the second argument has it in RFC 3339, for other formats.
     package static let scheduledTime = Phrase(en: "{0}", es: "{0}")
     static let proposeOneAtATime = Phrase(

@@ -188,10 +188,8 @@ extension Flag {
 
     /// Takes the IDs that a version has turned off out of the lists that would give them the flag.
     fileprivate mutating func keepStoppedIDs(of version: Flag, since base: Flag) {
-        let known = Set(FlagRanking(base).rows.flatMap(\.listings))
-        for row in FlagRanking(version).rows where row.form == .target && row.share == .none {
-            let ids = row.ids.filter { !known.contains(row.listing($0)) }
-            self.unlist(Array(ids), of: row.field ?? "", where: version.isOn)
+        for row in version.stoppedLists(since: base) where row.form == .target {
+            self.unlist(Array(row.ids), of: row.field ?? "", where: version.isOn)
         }
     }
 }

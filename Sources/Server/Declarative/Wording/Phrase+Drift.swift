@@ -73,9 +73,9 @@ extension Phrase {
     )
     static let driftOfSchedule = Phrase(
         en:
-            "drift in {0}: not applied, because change set {1} is scheduled to make this change; to make it earlier, use overwrite",
+            "drift in {0}: not applied, because change set {1} is scheduled to make this change; to make it earlier, use 'schedule move' or overwrite",
         es:
-            "drift en {0}: no se aplica, porque el conjunto de cambios {1} tiene programado este cambio; para adelantarlo, usa overwrite"
+            "drift en {0}: no se aplica, porque el conjunto de cambios {1} tiene programado este cambio; para adelantarlo, usa 'schedule move' u overwrite"
     )
     static let editIgnored = Phrase(
         en:
