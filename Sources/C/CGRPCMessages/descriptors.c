@@ -5777,7 +5777,7 @@ static const cgrpc_file files[] = {
         "\017ChangeOverrides\022,\012"
         "\004flag\030\001 \001(\0132\030.bandera.flags.v1.FlagIdR\004flag\0226\012"
         "\007removed\030\002 \003(\0132\032.bandera.flags.v1.OverrideB\000R\007removed\022.\012"
-        "\003set\030\003 \003(\0132\032.bandera.flags.v1.OverrideB\000R\003set:\000\042\367\001\012"
+        "\003set\030\003 \003(\0132\032.bandera.flags.v1.OverrideB\000R\003set:\000\042\225\002\012"
         "\014SegmentPatch\022A\012"
         "\013environment\030\001 \001(\0132\037.bandera.flags.v1.EnvironmentIdR\013environment\022\020\012"
         "\003key\030\002 \001(\011R\003key\022\036\012"
@@ -5787,7 +5787,8 @@ static const cgrpc_file files[] = {
         "\012"
         "readmitted\030\006 \003(\011B\000R\012"
         "readmitted\022\032\012"
-        "\007awaited\030\007 \003(\011B\000R\007awaited:\000\042\200\001\012"
+        "\007awaited\030\007 \003(\011B\000R\007awaited\022\034\012"
+        "\010excluded\030\010 \003(\011B\000R\010excluded:\000\042\200\001\012"
         "\021CommentOnProposal\022A\012"
         "\013environment\030\001 \001(\0132\037.bandera.flags.v1.EnvironmentIdR\013environment\022\020\012"
         "\002id\030\002 \001(\004B\000R\002id\022\024\012"
@@ -5979,7 +5980,7 @@ static const cgrpc_file files[] = {
         "\012"
         "bandera.v1B\015"
         "CommandsProtoP\001Z1bandera.example/proto/bandera/client/v1;banderav1\252\002\012"
-        "Bandera.V1J\361i\012"
+        "Bandera.V1J\247j\012"
         "Y\012"
         "\001\014\022\003\000\000\000\032O The messages of `Flags/Write`: the commands that change the replicated state.\012"
         "\012"
@@ -6285,6 +6286,9 @@ static const cgrpc_file files[] = {
         "\201\001\012"
         "\004\004\007\002\006\022\003\000\000\000\032t Those of `added` and `removed` for which the author expects the opposite edit first, such as the start of a trial.\012"
         "\012"
+        "4\012"
+        "\004\004\007\002\007\022\003\000\000\000\032' The IDs that are excluded afterwards.\012"
+        "\012"
         "*\012"
         "\002\004\010\022\003\000\000\000\032\037 Adds a comment to a proposal.\012"
         "\012"
@@ -6567,7 +6571,7 @@ static const cgrpc_file files[] = {
         "*\012"
         "\004\004/\002\002\022\003\000\000\000\032\035 The least role that has it.\012"
         "b\006proto3",
-        24138,
+        24222,
     },
     {
         "bandera/client/v1/drills.proto",
@@ -8845,7 +8849,7 @@ static const cgrpc_file files[] = {
         "\030CHANGE_SET_STATE_APPLIED\020\004\022\036\012"
         "\032CHANGE_SET_STATE_CANCELLED\020\005\022\033\012"
         "\027CHANGE_SET_STATE_FAILED\020\006\032\000Bh\012"
-        "\020bandera.flags.v1B\017ChangeSetsProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\352 \012"
+        "\020bandera.flags.v1B\017ChangeSetsProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\364 \012"
         "a\012"
         "\001\014\022\003\000\000\000\032W Change sets: changes of one organization that take effect together, at once or later.\012"
         "\012"
@@ -8963,8 +8967,8 @@ static const cgrpc_file files[] = {
         "\211\001\012"
         "\004\004\000\002\034\022\003\000\000\000\032| The ID of its first submission, before it was moved or taken over; 0 if a move has passed another schedule of its objects.\012"
         "\012"
-        "f\012"
-        "\004\004\000\002\035\022\003\000\000\000\032Y In a list of sets, the number of IDs that a waiting edit of a segment adds and removes.\012"
+        "p\012"
+        "\004\004\000\002\035\022\003\000\000\000\032c In a list of sets, the number of IDs that a waiting edit of a segment adds, removes and excludes.\012"
         "\012"
         "3\012"
         "\002\004\001\022\003\000\000\000\032( An approval of a scheduled change set.\012"
@@ -9022,7 +9026,7 @@ static const cgrpc_file files[] = {
         "K\012"
         "\004\004\003\002\010\022\003\000\000\000\032> The first ID of a segment for which the two do the opposite.\012"
         "b\006proto3",
-        6206,
+        6216,
     },
     {
         "bandera/client/v1/changes.proto",
@@ -9094,7 +9098,7 @@ static const cgrpc_file files[] = {
         "afterRollback\022-\012"
         "\005terms\030\017 \001(\0132\027.bandera.v1.ChangeTermsR\005terms\022+\012"
         "\020remove_exception\030\020 \001(\010B\000R\017removeExceptionB\015\012"
-        "\013set_rollout\042\257\002\012"
+        "\013set_rollout\042\313\002\012"
         "\022EditSegmentRequest\022\042\012"
         "\014organization\030\001 \001(\011R\014organization\022 \012"
         "\013environment\030\002 \001(\011R\013environment\022\020\012"
@@ -9106,7 +9110,8 @@ static const cgrpc_file files[] = {
         "\006remove\030\010 \001(\010B\000R\006remove\022\024\012"
         "\004only\030\011 \001(\010B\000R\004only\022-\012"
         "\005terms\030\012"
-        " \001(\0132\027.bandera.v1.ChangeTermsR\005terms\042\204\002\012"
+        " \001(\0132\027.bandera.v1.ChangeTermsR\005terms\022\032\012"
+        "\007exclude\030\013 \001(\010B\000R\007exclude\042\204\002\012"
         "\016PromoteRequest\022\042\012"
         "\014organization\030\001 \001(\011R\014organization\022\022\012"
         "\004from\030\002 \001(\011R\004from\022\016\012"
@@ -9301,7 +9306,7 @@ static const cgrpc_file files[] = {
         "\010Transfer\022\033.bandera.v1.TransferRequest\032\034.bandera.v1.TransferResponse\042\000B\134\012"
         "\012"
         "bandera.v1B\014ChangesProtoP\001Z1bandera.example/proto/bandera/client/v1;banderav1\252\002\012"
-        "Bandera.V1J\276p\012"
+        "Bandera.V1J\261q\012"
         "N\012"
         "\001\014\022\003\000\000\000\032D Change sets: planned, and then made, proposed or scheduled as one.\012"
         "\012"
@@ -9440,6 +9445,10 @@ static const cgrpc_file files[] = {
         "\012"
         "\033\012"
         "\004\004\001\002\011\022\003\000\000\000\032\016 The options.\012"
+        "\012"
+        "q\012"
+        "\004\004\001\002\012"
+        "\022\003\000\000\000\032d Exclude the IDs, instead of adding them: they are no members, whatever the list and the rules say.\012"
         "\012"
         "3\012"
         "\002\004\002\022\003\000\000\000\032( Flags to bring to another environment.\012"
@@ -9924,7 +9933,7 @@ static const cgrpc_file files[] = {
         "M\012"
         "\004\004\027\002\006\022\003\000\000\000\032@ The object's revision after the change; 0 until it is applied.\012"
         "P\001b\006proto3",
-        21244,
+        21387,
     },
     {
         "bandera/client/v1/notifications.proto",

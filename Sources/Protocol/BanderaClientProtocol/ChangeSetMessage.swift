@@ -5,9 +5,13 @@ package protocol ChangeSetMessage: JSONRequest where Answer == ChangeResponse {
     /// The organization that all changes belong to.
     var organization: String { get }
     var terms: ChangeTerms { get set }
+    /// The format level that a node must know, because an earlier one would ignore a field and do something else.
+    var format: UInt32 { get }
 }
 
 extension ChangeSetMessage {
+    package var format: UInt32 { FormatLevel.first }
+
     /// Each change is checked by itself, so this only excludes those who can change nothing in the organization.
     package func question(own: Authority) -> AccessQuestion {
         let isForeign = !own.organization.isEmpty && own.organization != self.organization
@@ -28,12 +32,16 @@ extension ChangeSetMessage {
 
 extension ChangeRequest: ChangeSetMessage {}
 extension SwitchFlagRequest: ChangeSetMessage {}
-extension EditSegmentRequest: ChangeSetMessage {}
 extension PromoteRequest: ChangeSetMessage {}
 extension CloneFlagRequest: ChangeSetMessage {}
 extension UndoRequest: ChangeSetMessage {}
 extension ResubmitRequest: ChangeSetMessage {}
 extension RetryReleaseRequest: ChangeSetMessage {}
+
+extension EditSegmentRequest: ChangeSetMessage {
+    /// An earlier node would add the IDs.
+    package var format: UInt32 { self.excludes ? FormatLevel.fifth : FormatLevel.first }
+}
 
 extension ApplyRequest: ChangeSetMessage {
     /// Everybody who reads flags can compare them with a file.
@@ -54,7 +62,7 @@ extension ApplyRequest: ChangeSetMessage {
         Freshness(isLinearizable: !self.comparesOnly || !self.differences.isEmpty)
     }
 
-    /// The format level that a node must know: an earlier one would ignore the source, and overwrite the drift.
+    /// An earlier node would ignore the source, and overwrite the drift.
     package var format: UInt32 { self.sourceName.isEmpty ? FormatLevel.first : FormatLevel.fourth }
 }
 

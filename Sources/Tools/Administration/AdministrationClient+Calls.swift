@@ -57,7 +57,8 @@ extension AdministrationClient {
         let time = method.isTransferred ? self.timeout(forBytes: body.count) : nil
         let limit = deadline ?? self.deadline(time)
         let write = request as? WriteRequest
-        let format = write?.format ?? (request as? ApplyRequest)?.format ?? FormatLevel.first
+        let format =
+            write?.format ?? (request as? any ChangeSetMessage)?.format ?? FormatLevel.first
         // Nobody needs to know what became of a trial, or of a session that is never used.
         let isDryRun = write?.isDryRun ?? (request as? any ChangeSetMessage)?.terms.isDryRun
         let isWrite = method.isWrite && isDryRun != true && write?.command != .openSession

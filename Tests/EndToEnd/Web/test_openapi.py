@@ -82,6 +82,7 @@ def visit_flags(call):
     call("evaluate", {"context": {}}, key="missing")
     call("evaluateAll", {"context": {"targetingKey": "ana"}})
     call("addToSegment", {"ids": ["eva", "luis"]}, key="beta")
+    call("excludeFromSegment", {"ids": ["bob"]}, key="beta")
     call("removeFromSegment", {"ids": ["eva"]}, key="beta")
     call("getSegment", key="beta")
     call("removeOverride", level="user", subject="ana")

@@ -66,7 +66,8 @@ extension Chance {
                         added: [self.string()],
                         removed: [self.string()],
                         readmitted: [self.string()],
-                        awaited: [self.string()]
+                        awaited: [self.string()],
+                        excluded: [self.string()]
                     )
                 ),
                 .decideProposal(environment, self.revision(), isApproved: self.flip()),

@@ -240,6 +240,7 @@ struct RoleTableSamples {
         "flag archive": Self.write { .archiveFlag($0, Self.draft) },
         "segment put": Self.write { .putSegment($0, SegmentDefinition(key: "new")) },
         "segment add": Self.write { .putSegment($0, SegmentDefinition(key: "new")) },
+        "segment exclude": Self.write { .putSegment($0, SegmentDefinition(key: "new")) },
         "segment remove": Self.write { .removeSegment($0, key: "beta") },
         "apply": Self.write { .createFlag($0, FlagDefinition(key: FlagKey("new"))) },
         "import": Self.draftFlag, "flag promote": Self.draftFlag, "flag clone": Self.draftFlag,

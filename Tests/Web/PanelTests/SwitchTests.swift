@@ -290,4 +290,16 @@ struct SwitchTests {
         let parts = review.text.split(separator: "<summary>Details", maxSplits: 1)
         #expect(parts.map { $0.contains("goes live") } == [false, true])
     }
+
+    @Test func aDownloadedListMakesTheSameSegment() throws {
+        try self.admin.run("segment add firms --attribute company globex initech")
+        _ = try self.panel.act(
+            "segment-list",
+            ["key": "firms", "ids": "initech", "mode": "exclude"]
+        )
+        let file = try self.panel.visit("\(Visitor.home)/segments/firms?download=ids").text
+        try self.admin.command("segment add copy -f -", input: file)
+        let copy = try self.admin.run("segment get copy")
+        #expect(copy["attribute"] == "company" && copy["included"] == ["globex"])
+    }
 }

@@ -1,5 +1,6 @@
 package import FlagStore
 package import Flags
+internal import Merging
 
 /// A change that somebody is about to make, as far as the change sets that wait are concerned.
 package struct IntendedChange: Sendable {
@@ -78,6 +79,7 @@ extension FlagStore {
         for (id, conflict) in consequences.conflicts { conflicts[id] = conflict }
         let merged = Dictionary(consequences.merged.map { ($0.set.id, $0) }) { $1 }
         lazy var abandoned = change.effects.abandonedSegments
+        lazy var stopped = change.effects.stoppedIDs
         let source = change.origin.source
         let unmerged =
             change.outlook?.conflicts(in: organization, with: change.effects, from: change.origin)
@@ -136,6 +138,9 @@ extension FlagStore {
                 if let ids = merged[id]?.ids(leftOutSince: stored) {
                     let warning = Phrase.leavesOutIDs(name, ids)
                     return change.reminders[id].map { .nextReason(warning, $0) } ?? warning
+                }
+                if merged[id] != nil, let ids = stored.testers(among: stopped) {
+                    return .leavesOutTesters(name, ids)
                 }
                 if let reminder = change.reminders[id] { return reminder }
                 if self.addsException(change.effects, against: stored) {
@@ -243,6 +248,20 @@ extension [Effect] {
         }
         return segments
     }
+
+    /// The IDs that they turn off, and that were no targets of their flag.
+    fileprivate var stoppedIDs: [ChangedObject: Set<String>] {
+        var ids: [ChangedObject: Set<String>] = [:]
+        for case .flag(let row) in self {
+            guard let before = row.before else { continue }
+            let own = Set(row.after.stoppedLists(since: before).flatMap(\.ids))
+            let flag = ChangedObject(.flag, before.key.rawValue, in: row.environment.environment)
+            ids[flag, default: []].formUnion(
+                own.subtracting(before.targeting.targets.flatMap(\.values))
+            )
+        }
+        return ids
+    }
 }
 
 extension StoredChangeSet {
@@ -251,9 +270,20 @@ extension StoredChangeSet {
         guard let old = SegmentPatch(earlier.parts), let new = SegmentPatch(self.parts) else {
             return nil
         }
-        let kept = IDSet(new.added + new.removed)
-        return (old.added + old.removed).filter { !kept.contains($0) }
+        let kept = IDSet(new.ids)
+        return old.ids.filter { !kept.contains($0) }
             .shortList { TextRules.abridged($0) }
+    }
+
+    /// Those of some IDs of flags that its files make targets; `nil` for none.
+    fileprivate func testers(among ids: [ChangedObject: Set<String>]) -> String? {
+        guard self.set.source == ChangeSet.fileSource else { return nil }
+        let named = self.parts.flatMap { part -> [String] in
+            guard case .updateFlag(_, _, let patch) = part.command, let own = ids[part.object]
+            else { return [] }
+            return (patch.targets ?? []).flatMap(\.values).filter(own.contains)
+        }
+        return named.isEmpty ? nil : named.shortList { TextRules.abridged($0) }
     }
 }
 
@@ -278,6 +308,10 @@ extension Phrase {
     fileprivate static let leavesOutIDs = Phrase(
         en: "{0} would do the opposite for {1}: it now runs only for its other IDs",
         es: "{0}, haría lo contrario con {1}: ahora se ejecuta solo con sus demás ID"
+    )
+    fileprivate static let leavesOutTesters = Phrase(
+        en: "{0} names {1} too: your \"off\" holds, and its other changes still run",
+        es: "{0}, también nombra a {1}: tu apagado se mantiene, y sus demás cambios aún se ejecutan"
     )
     fileprivate static let editsAbandonedList = Phrase(
         en: "{0} edits {1}, which flag {2} no longer names: it will not change that flag",

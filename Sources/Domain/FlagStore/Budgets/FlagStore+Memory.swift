@@ -91,7 +91,8 @@ extension FlagStore {
         case .changeOverrides(let environment, let key, _, let set):
             self.bytes(addedBy: set, to: key, in: environment, &isSpare)
         case .patchSegment(let patch):
-            SegmentDefinition(key: patch.key, included: patch.added).weight
+            SegmentDefinition(key: patch.key, included: patch.added, excluded: patch.excluded)
+                .weight
         case .startExperiment(_, _, let plan): Weights.record + plan.packedWeight
         case .changeGuardrails(_, _, let guardrails, _): guardrails.packedWeight
         case .putCodeScan(let scan):

@@ -47,8 +47,8 @@ extension FlagStore {
             guard let patch = SegmentPatch(stored.parts) else { continue }
             for (flag, bypass) in flags where bypass.key == patch.key {
                 for (edit, ids) in zip(
-                    [SegmentBypass.Edit.added, .removed],
-                    [patch.added, patch.removed]
+                    [SegmentBypass.Edit.added, .removed, .excluded],
+                    [patch.added, patch.removed, patch.excluded]
                 )
                 where !bypass.passed(edit, among: IDSet(ids).values, in: after, isPending: true)
                     .isEmpty

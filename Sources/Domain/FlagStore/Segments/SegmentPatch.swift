@@ -1,7 +1,7 @@
 internal import BanderaReleases
 package import Flags
 
-/// The edit of a list as a change set keeps it: only the IDs that join and leave.
+/// The edit of a list as a change set keeps it: only the IDs that join, leave or are excluded.
 ///
 /// It becomes changes of stored segments when the set runs, so whatever else happens to the list until then stays.
 extension SegmentPatch {
@@ -19,20 +19,25 @@ extension SegmentPatch {
     }
 
     private static var lists: [WritableKeyPath<SegmentPatch, [String]>] {
-        [\.added, \.removed, \.readmitted, \.awaited]
+        [\.added, \.removed, \.readmitted, \.awaited, \.excluded]
     }
 
-    /// The number of its IDs.
-    package var count: Int { self.added.count + self.removed.count }
+    /// The IDs that it edits.
+    package var ids: [String] { self.added + self.removed + self.excluded }
 
-    /// The numbers of the IDs that it adds and removes.
+    /// Their number.
+    package var count: Int { self.added.count + self.removed.count + self.excluded.count }
+
+    /// The numbers of the IDs that it adds, removes and excludes.
     package var tallies: [ChangeTally] {
-        [("add", self.added), ("remove", self.removed)].filter { !$1.isEmpty }.map {
+        [("add", self.added), ("remove", self.removed), ("exclude", self.excluded)].filter {
+            !$1.isEmpty
+        }.map {
             ChangeTally(action: $0, kind: "ID", count: .init($1.count))
         }
     }
 
-    fileprivate var isRemoval: Bool { self.added.isEmpty && !self.removed.isEmpty }
+    fileprivate var isRemoval: Bool { self.added.isEmpty && self.count > 0 }
 
     /// The parts that store it, none of them larger than a segment.
     package func parts(basedOn basis: Revision?) -> [ChangePart] {
@@ -77,6 +82,8 @@ extension SegmentPatch {
         for id in self.added where missing.remove(id) {
             stored[staysDivided ? SegmentDefinition.partIndex(of: id) : 0].included.append(id)
         }
+        var excluded = IDSet(root.excluded)
+        stored[stored.count - 1].excluded += self.excluded.filter { excluded.insert($0) }
         guard staysDivided else { return try stored[0].changes(in: self.environment, lookup) }
         try SegmentDefinition.checkListed(stored.includedCount)
         return stored.compactMap { wanted in

@@ -1976,6 +1976,8 @@ package struct SegmentPatch: Hashable, Sendable {
     /// Those of `added` and `removed` for which the author expects the opposite edit first,
     /// such as the start of a trial.
     package var awaited: [String]
+    /// The IDs that are excluded afterwards.
+    package var excluded: [String]
 
     package init(
         environment: EnvironmentID,
@@ -1984,7 +1986,8 @@ package struct SegmentPatch: Hashable, Sendable {
         added: [String] = [],
         removed: [String] = [],
         readmitted: [String] = [],
-        awaited: [String] = []
+        awaited: [String] = [],
+        excluded: [String] = []
     ) {
         self.environment = environment
         self.key = key
@@ -1993,6 +1996,7 @@ package struct SegmentPatch: Hashable, Sendable {
         self.removed = removed
         self.readmitted = readmitted
         self.awaited = awaited
+        self.excluded = excluded
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -2000,7 +2004,7 @@ package struct SegmentPatch: Hashable, Sendable {
         lhs.environment == rhs.environment && lhs.key.isSame(as: rhs.key)
             && lhs.attribute.isSame(as: rhs.attribute) && lhs.added.isSame(as: rhs.added)
             && lhs.removed.isSame(as: rhs.removed) && lhs.readmitted.isSame(as: rhs.readmitted)
-            && lhs.awaited.isSame(as: rhs.awaited)
+            && lhs.awaited.isSame(as: rhs.awaited) && lhs.excluded.isSame(as: rhs.excluded)
     }
 }
 
@@ -2076,7 +2080,8 @@ package struct ChangeSet: Hashable, Sendable {
     /// The ID of its first submission, before it was moved or taken over; 0 if a move has
     /// passed another schedule of its objects.
     package var firstID: Revision
-    /// In a list of sets, the number of IDs that a waiting edit of a segment adds and removes.
+    /// In a list of sets, the number of IDs that a waiting edit of a segment adds, removes and
+    /// excludes.
     package var idCounts: [ChangeTally]
 
     package init(

@@ -194,6 +194,9 @@ package struct EditSegmentRequest: Hashable, Sendable {
     package var isExclusive: Bool
     /// The options.
     package var terms: ChangeTerms
+    /// Exclude the IDs, instead of adding them: they are no members, whatever the list and the
+    /// rules say.
+    package var excludes: Bool
 
     package init(
         organization: String,
@@ -205,7 +208,8 @@ package struct EditSegmentRequest: Hashable, Sendable {
         attribute: String = "",
         isRemoval: Bool = false,
         isExclusive: Bool = false,
-        terms: ChangeTerms
+        terms: ChangeTerms,
+        excludes: Bool = false
     ) {
         self.organization = organization
         self.environment = environment
@@ -217,6 +221,7 @@ package struct EditSegmentRequest: Hashable, Sendable {
         self.isRemoval = isRemoval
         self.isExclusive = isExclusive
         self.terms = terms
+        self.excludes = excludes
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -225,7 +230,7 @@ package struct EditSegmentRequest: Hashable, Sendable {
             && lhs.key.isSame(as: rhs.key) && lhs.ids.isSame(as: rhs.ids) && lhs.file == rhs.file
             && lhs.column.isSame(as: rhs.column) && lhs.attribute.isSame(as: rhs.attribute)
             && lhs.isRemoval == rhs.isRemoval && lhs.isExclusive == rhs.isExclusive
-            && lhs.terms == rhs.terms
+            && lhs.terms == rhs.terms && lhs.excludes == rhs.excludes
     }
 }
 
@@ -248,6 +253,7 @@ extension EditSegmentRequest: WireStruct {
         message.remove = self.isRemoval ? 1 : 0
         message.only = self.isExclusive ? 1 : 0
         message.terms = self.terms.build(in: arena)
+        message.exclude = self.excludes ? 1 : 0
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__EditSegmentRequest>) throws(WireError) {
@@ -262,7 +268,8 @@ extension EditSegmentRequest: WireStruct {
             attribute: try raw.attribute.identifier("attribute"),
             isRemoval: raw.remove != 0,
             isExclusive: raw.only != 0,
-            terms: try readMessage(raw.terms, "terms")
+            terms: try readMessage(raw.terms, "terms"),
+            excludes: raw.exclude != 0
         )
     }
 }

@@ -795,6 +795,8 @@ extension SegmentPatch: WireStruct {
         message.readmitted = arena.strings(self.readmitted)
         message.n_awaited = self.awaited.count
         message.awaited = arena.strings(self.awaited)
+        message.n_excluded = self.excluded.count
+        message.excluded = arena.strings(self.excluded)
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__SegmentPatch>) throws(WireError) {
@@ -811,7 +813,8 @@ extension SegmentPatch: WireStruct {
                 max: 32768,
                 "readmitted"
             ),
-            awaited: try readIdentifiers(raw.n_awaited, raw.awaited, max: 32768, "awaited")
+            awaited: try readIdentifiers(raw.n_awaited, raw.awaited, max: 32768, "awaited"),
+            excluded: try readIdentifiers(raw.n_excluded, raw.excluded, max: 32768, "excluded")
         )
     }
 }

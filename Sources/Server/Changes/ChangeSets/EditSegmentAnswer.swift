@@ -24,7 +24,7 @@ extension EditSegmentRequest: ChangeSetRequest {
         let context = try present.anticipating(self.terms, of: self.organization)
         let lookup = { context.store.segment(place, $0) }
         let known = lookup(self.key)?.definition.joined(lookup)
-        guard known != nil || !self.isRemoval else {
+        guard known != nil || self.adds else {
             throw Status(Refusal(code: .notFound, message: .noSegmentIn(self.key, place)))
         }
         if let whole = SegmentDefinition.wholeKey(ofPart: self.key), lookup(whole) != nil,
@@ -87,13 +87,13 @@ extension EditSegmentRequest: ChangeSetRequest {
         if let list, attribute == "company", IDList.namesUsers(list.heading) {
             draft.warnings.append(.usersAsCompanies(self.key, list.heading))
         }
-        if self.isImport, !self.isRemoval,
+        if self.isImport, self.adds,
             let ids = IDSet(segment.excluded.filter(seen.contains)).values.names
         {
             draft.warnings.append(.exclusionsStay(self.key, ids))
         }
-        if self.isExclusive, context.store.isBlocklist(self.key, in: place),
-            let ids = IDSet(made.removed).values.names
+        if let ids = IDSet(self.isExclusive ? made.removed : made.excluded).values.names,
+            context.store.isBlocklist(self.key, in: place)
         {
             draft.warnings.append(.blocksEnd(self.key, ids))
         }
@@ -101,6 +101,9 @@ extension EditSegmentRequest: ChangeSetRequest {
         draft.reminders = try self.reminders(about: seen, besides: made, in: present)
         return draft
     }
+
+    /// Whether its IDs become members.
+    private var adds: Bool { !self.isRemoval && !self.excludes }
 
     /// Whether it brings a whole list, whose author need not know the exclusions.
     private var isImport: Bool { self.isExclusive || !self.file.isEmpty }
@@ -118,6 +121,10 @@ extension EditSegmentRequest: ChangeSetRequest {
         }
         guard !self.isRemoval else { return patch }
         let (members, excluded) = (IDSet(segment.included), IDSet(segment.excluded))
+        guard !self.excludes else {
+            patch.excluded = ids.filter { !excluded.contains($0) }
+            return patch
+        }
         patch.readmitted = self.isImport ? [] : ids.filter(excluded.contains)
         patch.added = ids.filter {
             !self.isImport && excluded.contains($0) || !members.contains($0)
@@ -132,10 +139,14 @@ extension EditSegmentRequest: ChangeSetRequest {
         for segment: SegmentDefinition,
         _ present: PlanningContext
     ) -> SegmentPatch {
+        var patch = made
+        guard !self.excludes else {
+            patch.excluded = ids
+            return patch
+        }
         let lookup = { present.store.segment(made.environment, $0) }
         var today = lookup(self.key)?.definition.joined(lookup) ?? SegmentDefinition(key: self.key)
         if today.field != segment.field { (today.included, today.excluded) = ([], []) }
-        var patch = made
         let members = IDSet(today.included)
         if self.isExclusive {
             let known = IDSet(ids + made.removed)
@@ -155,7 +166,7 @@ extension EditSegmentRequest: ChangeSetRequest {
         in context: PlanningContext
     ) throws(Status) -> [Revision: Phrase] {
         let time = try ScheduledTime(self.terms.at, of: self.organization, in: context)?.time
-        let changed = IDSet(time == nil ? made.added + made.removed : [])
+        let changed = IDSet(time == nil ? made.ids : [])
         var warnings: [Revision: Phrase] = [:]
         for sets in context.waitingSets(of: self.organization, after: time) {
             for stored in sets {
@@ -176,7 +187,7 @@ extension EditSegmentRequest: ChangeSetRequest {
                 guard !ids.isEmpty else { continue }
                 warnings[stored.set.id] = context.reminder(
                     of: stored,
-                    adding: self.isRemoval || addsOthers,
+                    adding: !self.adds || addsOthers,
                     ids,
                     in: place,
                     isEdit: !self.isExclusive
@@ -198,10 +209,15 @@ extension EditSegmentRequest: ChangeSetRequest {
         if let patch = SegmentPatch(stored.parts) {
             guard patch.environment == place, patch.key == self.key else { return [] }
             let awaited = IDSet(patch.awaited)
+            // A waiting edit ends only the exclusions that its author has seen.
+            guard !self.excludes else {
+                return patch.readmitted.filter { ids.contains($0) && !changed.contains($0) }
+            }
             return (self.isRemoval ? patch.added : patch.removed).filter {
                 ids.contains($0) && (!changed.contains($0) || awaited.contains($0))
-            }
+            } + patch.excluded.filter { self.adds && ids.contains($0) }
         }
+        guard !self.excludes else { return [] }
         // An ID can move to another part of the list.
         var (old, new): ([String], [String]) = ([], [])
         for part in stored.parts
@@ -225,7 +241,8 @@ extension EditSegmentRequest: ChangeSetRequest {
 
     /// The IDs of its file; `nil` if it has none.
     private func list(of attribute: String) throws(Status) -> IDList? {
-        guard !self.isRemoval || !self.isExclusive else { throw .invalid(.removeOrKeep) }
+        guard self.adds || !self.isExclusive else { throw .invalid(.removeOrKeep) }
+        guard !self.isRemoval || !self.excludes else { throw .invalid(.removeOrExclude) }
         guard !self.file.isEmpty else {
             guard !self.ids.isEmpty else { throw .invalid(.nameSomeIDs) }
             return nil
@@ -248,7 +265,7 @@ extension EditSegmentRequest: ChangeSetRequest {
         _ named: Int,
         _ list: IDList?
     ) -> Phrase {
-        let changed = self.isRemoval ? patch.removed.count : patch.added.count
+        let changed = self.adds ? patch.added.count : patch.count
         var edit: Phrase = self.isRemoval ? .idsRemoved(changed) : .idsAdded(changed)
         if let list { edit = .fromFile(edit, list.phrase) }
         if named > changed {
@@ -263,10 +280,14 @@ extension EditSegmentRequest: ChangeSetRequest {
         let name: Phrase = isNew ? .newSegment(self.key) : .verbatim(self.key)
         let members = IDSet(patch.readmitted.isEmpty ? [] : segment.included)
         let count =
-            segment.included.count - patch.removed.count
-            + patch.added.count { !members.contains($0) }
+            self.excludes
+            ? segment.excluded.count + changed
+            : segment.included.count - patch.removed.count
+                + patch.added.count { !members.contains($0) }
+        let (now, later): (Phrase, Phrase) =
+            self.excludes ? (.excludesNow, .willExclude) : (.listsNow, .willList)
         let size: Phrase = count == 1 ? .oneID : .someIDs(count)
-        return self.terms.isLater ? .willList(name, size, edit) : .listsNow(name, size, edit)
+        return (self.terms.isLater ? later : now)(name, size, edit)
     }
 }
 

@@ -67,14 +67,14 @@ extension PlanningContext {
         to time: Timestamp
     ) -> [Phrase] {
         guard set.at != nil else { return [] }
-        let (added, removed) = (IDSet(patch.added), IDSet(patch.removed))
+        let (added, removed) = (IDSet(patch.added), IDSet(patch.removed + patch.excluded))
         return self.store.schedules(of: set.organization).compactMap { stored in
             guard stored.set.id != set.id, let at = stored.set.at,
                 stored.set.runsBefore(set) != (at <= time),
                 let other = SegmentPatch(stored.parts), other.environment == patch.environment,
                 other.key == patch.key,
                 let id = other.added.first(where: removed.contains)
-                    ?? other.removed.first(where: added.contains)
+                    ?? (other.removed + other.excluded).first(where: added.contains)
             else { return nil }
             let warning: Phrase = at <= time ? .nowRunsAfter : .nowRunsBefore
             return warning(stored.set.id, TextRules.abridged(id))

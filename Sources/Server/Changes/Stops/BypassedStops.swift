@@ -170,7 +170,8 @@ extension BypassedStops.Passage {
         by set: Revision
     ) -> FileFailure? {
         guard let ids = entries.names else { return nil }
-        let act = edit == .removed ? "removes from" : "adds to"
+        let act =
+            edit == .removed ? "removes from" : edit == .excluded ? "excludes from" : "adds to"
         return .conflict(
             "\(self.opening(edit)) not follow change set \(set) for \(ids), which it \(act) segment \(self.bypass.key)",
             next: (self.reordering(edit) ?? "wait until it has run")

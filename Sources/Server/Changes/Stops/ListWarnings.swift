@@ -57,7 +57,10 @@ struct ListWarnings {
             lazy var old = IDSet(parts.flatMap { self.segments.base[$0.key]?.included ?? [] })
                 .values
             lazy var joined = now.subtracting(old)
-            lazy var left = old.subtracting(now)
+            lazy var left = old.subtracting(now).union(
+                self.segments.entries(.excluded, of: key)
+                    .subtracting(self.segments.base.entries(.excluded, of: key))
+            )
             let names = self.store.flags(reachedFrom: [.segment(key)], in: self.place)
             return names.prefix(ChangeImpact.flagsMax).compactMap { name -> Phrase? in
                 guard let reach = self.reach(of: name) else { return nil }

@@ -1,7 +1,7 @@
 internal import FlagStore
 internal import Flags
 
-/// The IDs that a schedule will add to a segment, or remove from it.
+/// The IDs that a schedule will add to a segment, remove or exclude from it.
 struct ScheduledIDs: Sendable {
     let set: Revision
     let entries: [SegmentBypass.Edit: Set<Value>]
@@ -51,7 +51,10 @@ struct ScheduledLists: Sendable {
             self.edits[object, default: []].insert(
                 ScheduledIDs(
                     set: stored.set.id,
-                    entries: [.added: added.subtracting(later), .removed: Set(moved)]
+                    entries: [
+                        .added: added.subtracting(later), .removed: Set(moved),
+                        .excluded: IDSet(patch.excluded).values.subtracting(later),
+                    ]
                 ),
                 at: 0
             )

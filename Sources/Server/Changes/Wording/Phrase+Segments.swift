@@ -4,6 +4,8 @@ internal import Flags
 extension Phrase {
     static let listsNow = Phrase(en: "{0} has {1}: {2}", es: "{0} tiene {1}: {2}")
     static let willList = Phrase(en: "{0} will have {1}: {2}", es: "{0} tendrá {1}: {2}")
+    static let excludesNow = Phrase(en: "{0} excludes {1}: {2}", es: "{0} excluye {1}: {2}")
+    static let willExclude = Phrase(en: "{0} will exclude {1}: {2}", es: "{0} excluirá {1}: {2}")
     static let newSegment = Phrase(en: "the new segment {0}", es: "el nuevo segmento {0}")
     static let oneID = Phrase(en: "1 ID", es: "1 ID")
     static let someIDs = Phrase(en: "{0} IDs", es: "{0} ID")
@@ -52,6 +54,10 @@ extension Phrase {
     static let removeOrKeep = Phrase(
         en: "'only' keeps the named IDs, so it cannot be used to remove them",
         es: "'only' conserva los ID indicados, así que no sirve para quitarlos"
+    )
+    static let removeOrExclude = Phrase(
+        en: "a request either removes its IDs or excludes them",
+        es: "una solicitud quita sus ID o los excluye, pero no ambas cosas"
     )
     static let listsCompanies = Phrase(
         en: "segment {0} lists companies, as its column says, and includes all their users",
@@ -160,8 +166,8 @@ extension Phrase {
     )
     static let rulesStillInclude = Phrase(
         en:
-            "the rules of segment {0} can still include users whom it does not list; its list of exclusions overrides the rules",
+            "the rules of segment {0} can still include users whom it does not list; to keep somebody out, exclude them ('segment exclude')",
         es:
-            "las reglas del segmento {0} aún pueden incluir a usuarios que no están en su lista; su lista de excluidos prevalece sobre las reglas"
+            "las reglas del segmento {0} aún pueden incluir a usuarios que no están en su lista; para dejar fuera a alguien, exclúyelo ('segment exclude')"
     )
 }

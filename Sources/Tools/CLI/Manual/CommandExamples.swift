@@ -92,6 +92,7 @@ enum CommandExamples {
         bandera segment add beta -f customers.csv
         bandera segment add partners --attribute company globex initech
         bandera segment put beta --rule 'email ends_with "@acme.com"'
+        bandera segment exclude beta eva
         bandera segment get beta
         bandera segment list
         bandera segment remove beta luis

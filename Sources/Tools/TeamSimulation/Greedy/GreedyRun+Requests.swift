@@ -168,6 +168,7 @@ extension GreedyRun {
         }
         try self.send("removeSegment", ["dense"])
         try self.send("addToSegment", ["list"], ["ids": self.ids(50_000)], cost: .high)
+        try self.send("excludeFromSegment", ["list"], ["ids": self.ids(10_000)], cost: .high)
         try self.send("removeFromSegment", ["list"], ["ids": self.ids(10_000)], cost: .high)
     }
 

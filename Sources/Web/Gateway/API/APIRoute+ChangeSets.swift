@@ -7,7 +7,7 @@ internal import Service
 extension APIRoute {
     static let ofChangeSets: [APIRoute] = [
         .makeChanges, .getChangeSet, .compareEnvironments, .undoLast, .editSegment("add"),
-        .editSegment("remove"),
+        .editSegment("remove"), .editSegment("exclude"),
     ]
 
     static let terms = ["reason", "dry_run", "proposal", "at", "digest", "listed"]
@@ -103,7 +103,8 @@ extension APIRoute {
                 attribute: try reader.text("attribute", default: ""),
                 isRemoval: verb == "remove",
                 isExclusive: try reader.bool("only", default: false),
-                terms: try ChangeTerms(reading: reader)
+                terms: try ChangeTerms(reading: reader),
+                excludes: verb == "exclude"
             )
             return .read(request, MethodCall.editSegment)
         }

@@ -56,7 +56,7 @@ struct SegmentSaveAction: PanelAction {
     }
 }
 
-/// Adds typed IDs, or those of a file, to a segment, or removes them.
+/// Adds typed IDs, or those of a file, to a segment, or removes or excludes them.
 struct SegmentListAction: PanelAction {
     static let name = "segment-list"
     static let right = AccessAction.prepare
@@ -67,6 +67,7 @@ struct SegmentListAction: PanelAction {
         let modes = [
             ("add", self.say("Add them", "Agregarlos")),
             ("remove", self.say("Remove them", "Quitarlos")),
+            ("exclude", self.say("Exclude them", "Excluirlos")),
             ("only", self.say("Replace the list", "Reemplazar la lista")),
         ]
         let kinds = [
@@ -120,7 +121,8 @@ struct SegmentListAction: PanelAction {
             attribute: form["attribute"],
             isRemoval: form["mode"] == "remove",
             isExclusive: form["mode"] == "only",
-            terms: ChangeTerms(isDryRun: true)
+            terms: ChangeTerms(isDryRun: true),
+            excludes: form["mode"] == "exclude"
         )
         return change
     }

@@ -53,8 +53,14 @@ struct SegmentsPage: PanelPage {
 
     func download(_ name: String) -> WebResponse? {
         if name == "ids", let segment = self.chosen?.definition {
-            return CSVTable(columns: ["id"], rows: segment.included.map { [$0] })
-                .download(as: segment.key)
+            // The heading tells an upload which kind of segment these IDs make.
+            let (heading, excluded) = (
+                segment.attribute.isEmpty ? "id" : segment.attribute, Set(segment.excluded)
+            )
+            let members = segment.included.filter { !excluded.contains($0) }
+            return CSVTable(columns: [heading], rows: members.map { [$0] }).download(
+                as: segment.key
+            )
         }
         guard name == "segments" else { return nil }
         let rows = self.segments.map(\.definition).map { segment in
@@ -139,7 +145,7 @@ struct SegmentsPage: PanelPage {
             <p class="any">\([segment.name, segment.description].filter { !$0.isEmpty }.joined(separator: ". "))</p></div>\(self.readOnlyNotice(.prepare))
             \(self.chosen == nil ? "<div class=\"row\">\(HTML.field(label("key"), "key", "", "required class=\"code\""))\(attribute)</div>" : self.uses(segment))
             \(isLong ? "<p><b>\(members)</b></p>" : typed)\(if: self.chosen != nil && self.hasChangeSets, upload)
-            \(if: self.chosen?.definition.included.isEmpty == false, self.csvLink("ids"))
+            \(if: self.chosen?.definition.included.isEmpty == false, self.csvLink("ids", self.say("Download the IDs", "Descargar los ID")))
             \(self.listField(label("excluded"), "excluded", segment.excluded, by: "attribute"))
             <h3>\(label("rules")) <small>\(self.say("those who match are members too", "quienes coinciden también son miembros"))</small></h3>
             \(list)<details class="about"><summary>\(self.say("Details", "Detalles"))</summary><div class="edit">

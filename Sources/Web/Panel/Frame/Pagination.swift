@@ -28,7 +28,7 @@ struct Pagination: PanelView {
             <div class="foot"><span>\(shown) \(self.say("of", "de")) \(self.format.whole(self.total))</span>
             \(if: self.page > 1, self.turn(by: -1, self.say("Previous", "Anterior")))
             \(if: self.range.upperBound < self.total, self.turn(by: 1, self.say("Next", "Siguiente")))
-            \(name.map(self.csvLink) ?? "")</div>
+            \(name.map { self.csvLink($0) } ?? "")</div>
             """
     }
 

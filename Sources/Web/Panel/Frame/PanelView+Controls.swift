@@ -121,10 +121,10 @@ extension PanelView {
     }
 
     /// A link to a table of `PanelPage.download`, with the filters of the page.
-    func csvLink(_ name: String) -> HTML {
+    func csvLink(_ name: String, _ text: String? = nil) -> HTML {
         """
         <a class="csv" href="\(self.link(changing: ["download": name, "page": ""]))" download>\
-        \(icon: .fall) \(self.say("Download CSV", "Descargar CSV"))</a>
+        \(icon: .fall) \(text ?? self.say("Download CSV", "Descargar CSV"))</a>
         """
     }
 

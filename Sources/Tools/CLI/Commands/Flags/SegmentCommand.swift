@@ -12,7 +12,8 @@ struct SegmentCommand: AsyncParsableCommand {
         commandName: "segment",
         abstract: "Manage segments: named groups of users for targeting rules.",
         subcommands: [
-            SegmentAddCommand.self, SegmentRemoveCommand.self, Put.self, Get.self, List.self,
+            SegmentAddCommand.self, SegmentRemoveCommand.self, SegmentExcludeCommand.self, Put.self,
+            Get.self, List.self,
         ]
     )
 
@@ -23,7 +24,7 @@ struct SegmentCommand: AsyncParsableCommand {
             abstract: "Create or update a segment. Fields that are not set keep their values.",
             discussion: """
                 A user is in the segment if it lists them, or if one of its rules matches. \
-                To add or remove some IDs, use 'bandera segment add' and 'bandera segment remove'.
+                To edit some IDs, use 'bandera segment add', 'bandera segment remove' and 'bandera segment exclude'.
                 """
         )
 

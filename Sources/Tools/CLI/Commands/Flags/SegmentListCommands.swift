@@ -89,6 +89,28 @@ struct SegmentRemoveCommand: AsyncParsableCommand {
     }
 }
 
+/// The command `bandera segment exclude`.
+struct SegmentExcludeCommand: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "exclude",
+        abstract: "Keep IDs out of a segment, whatever its list and its rules say.",
+        discussion: "Other exclusions stay. To end one, use 'bandera segment add'."
+    )
+
+    @OptionGroup var list: IDOptions
+    @OptionGroup var change: ChangeOptions
+    @OptionGroup var connection: ConnectionOptions
+
+    func run() async throws {
+        guard !self.list.isEmpty else {
+            throw CommandFailure.usage("name some IDs, or a file with --file")
+        }
+        var request = try self.list.request()
+        request.excludes = true
+        try await request.run(self.connection, on: self.change.terms)
+    }
+}
+
 /// A segment, and IDs that are typed or in a file.
 struct IDOptions: ParsableArguments {
     /// The endings of files that can only be lists.
@@ -183,7 +205,7 @@ extension EditSegmentRequest {
             var (request, terms) = (self, terms)
             (request.organization, request.environment) = (place.organization, place.environment)
             // The loss is what a removal asks for.
-            if self.isRemoval { terms.asksBeforeLoss = false }
+            if self.isRemoval || self.excludes { terms.asksBeforeLoss = false }
             try await request.submit(in: session, on: terms)
         }
     }

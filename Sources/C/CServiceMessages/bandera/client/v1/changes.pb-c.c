@@ -1320,7 +1320,7 @@ const ProtobufCMessageDescriptor bandera__v1__switch_flag_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__switch_flag_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__edit_segment_request__field_descriptors[10] =
+static const ProtobufCFieldDescriptor bandera__v1__edit_segment_request__field_descriptors[11] =
 {
   {
     "organization",
@@ -1442,11 +1442,24 @@ static const ProtobufCFieldDescriptor bandera__v1__edit_segment_request__field_d
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "exclude",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__EditSegmentRequest, exclude),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__edit_segment_request__field_indices_by_name[] = {
   6,   /* field[6] = attribute */
   5,   /* field[5] = column */
   1,   /* field[1] = environment */
+  10,   /* field[10] = exclude */
   4,   /* field[4] = file */
   3,   /* field[3] = ids */
   2,   /* field[2] = key */
@@ -1458,7 +1471,7 @@ static const unsigned bandera__v1__edit_segment_request__field_indices_by_name[]
 static const ProtobufCIntRange bandera__v1__edit_segment_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 10 }
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor bandera__v1__edit_segment_request__descriptor =
 {
@@ -1468,7 +1481,7 @@ const ProtobufCMessageDescriptor bandera__v1__edit_segment_request__descriptor =
   "Bandera__V1__EditSegmentRequest",
   "bandera.v1",
   sizeof(Bandera__V1__EditSegmentRequest),
-  10,
+  11,
   bandera__v1__edit_segment_request__field_descriptors,
   bandera__v1__edit_segment_request__field_indices_by_name,
   1,  bandera__v1__edit_segment_request__number_ranges,

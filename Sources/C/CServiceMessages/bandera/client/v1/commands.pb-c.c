@@ -3454,7 +3454,7 @@ const ProtobufCMessageDescriptor bandera__v1__change_overrides__descriptor =
   (ProtobufCMessageInit) bandera__v1__change_overrides__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__segment_patch__field_descriptors[7] =
+static const ProtobufCFieldDescriptor bandera__v1__segment_patch__field_descriptors[8] =
 {
   {
     "environment",
@@ -3540,12 +3540,25 @@ static const ProtobufCFieldDescriptor bandera__v1__segment_patch__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "excluded",
+    8,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__V1__SegmentPatch, n_excluded),
+    offsetof(Bandera__V1__SegmentPatch, excluded),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__segment_patch__field_indices_by_name[] = {
   3,   /* field[3] = added */
   2,   /* field[2] = attribute */
   6,   /* field[6] = awaited */
   0,   /* field[0] = environment */
+  7,   /* field[7] = excluded */
   1,   /* field[1] = key */
   5,   /* field[5] = readmitted */
   4,   /* field[4] = removed */
@@ -3553,7 +3566,7 @@ static const unsigned bandera__v1__segment_patch__field_indices_by_name[] = {
 static const ProtobufCIntRange bandera__v1__segment_patch__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor bandera__v1__segment_patch__descriptor =
 {
@@ -3563,7 +3576,7 @@ const ProtobufCMessageDescriptor bandera__v1__segment_patch__descriptor =
   "Bandera__V1__SegmentPatch",
   "bandera.v1",
   sizeof(Bandera__V1__SegmentPatch),
-  7,
+  8,
   bandera__v1__segment_patch__field_descriptors,
   bandera__v1__segment_patch__field_indices_by_name,
   1,  bandera__v1__segment_patch__number_ranges,

@@ -189,10 +189,14 @@ struct  Bandera__V1__EditSegmentRequest
    * The options.
    */
   Bandera__V1__ChangeTerms *terms;
+  /*
+   * Exclude the IDs, instead of adding them: they are no members, whatever the list and the rules say.
+   */
+  protobuf_c_boolean exclude;
 };
 #define BANDERA__V1__EDIT_SEGMENT_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__edit_segment_request__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0, NULL }
+    , {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0, NULL, 0 }
 
 
 /*

@@ -652,10 +652,15 @@ struct  Bandera__V1__SegmentPatch
    */
   size_t n_awaited;
   ProtobufCBinaryData *awaited;
+  /*
+   * The IDs that are excluded afterwards.
+   */
+  size_t n_excluded;
+  ProtobufCBinaryData *excluded;
 };
 #define BANDERA__V1__SEGMENT_PATCH__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__segment_patch__descriptor) \
-    , NULL, {0,NULL}, {0,NULL}, 0,NULL, 0,NULL, 0,NULL, 0,NULL }
+    , NULL, {0,NULL}, {0,NULL}, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL }
 
 
 /*

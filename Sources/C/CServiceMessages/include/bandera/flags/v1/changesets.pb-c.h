@@ -189,7 +189,7 @@ struct  Bandera__Flags__V1__ChangeSet
    */
   uint64_t first_id;
   /*
-   * In a list of sets, the number of IDs that a waiting edit of a segment adds and removes.
+   * In a list of sets, the number of IDs that a waiting edit of a segment adds, removes and excludes.
    */
   size_t n_id_counts;
   Bandera__Flags__V1__ChangeTally **id_counts;

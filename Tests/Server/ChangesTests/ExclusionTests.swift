@@ -1,0 +1,68 @@
+import ClusterTestKit
+import Testing
+import VirtualCluster
+
+/// `segment exclude` edits single IDs, as `add` and `remove` do.
+struct ExclusionTests {
+    private let admin: User
+
+    init() throws {
+        self.admin = try Acme.start()
+        try self.apply()
+    }
+
+    private func apply(list: String = "pilots", _ ids: String = "a, b, c") throws {
+        try self.admin.command("apply -f - --source git", input: self.file(list: list, ids))
+    }
+
+    private func file(list: String, _ ids: String) -> String {
+        """
+        segments: [{key: \(list), included: [\(ids)]}]
+        flags: [{key: pay, enabled: true, status: active, rules: ['pilot: segment \(list) -> on']}]
+        """
+    }
+
+    private func served() throws -> [String] {
+        try ["a", "b", "c", "d"].filter {
+            try self.admin.run("evaluate pay --user \($0)")["value"] == true
+        }
+    }
+
+    @Test(arguments: [0, 17_000]) func eachExclusionKeepsTheOthers(more: Int) throws {
+        let ids = (["a"] + (0..<more).map { "x\($0)" }).joined(separator: "\n")
+        try self.admin.command("segment add pilots -f -", input: ids)
+        try self.admin.run("segment exclude pilots a")
+        let answer = try self.admin.run("segment exclude pilots a b")
+        #expect(answer["summary"] == "pilots excludes 2 IDs: 1 added, 1 already there")
+        try self.apply("a, b, c, d")
+        #expect(try self.served() == ["c", "d"])
+        try self.admin.run("undo \(answer["id"])")
+        #expect(try self.served() == ["b", "c", "d"])
+        try self.admin.run("segment add pilots a")
+        #expect(try self.served() == ["a", "b", "c", "d"])
+    }
+
+    @Test func waitingExclusionsMeetByID() throws {
+        let (author, reviewer) = (try self.admin.addMember("ana"), try self.admin.addMember("eva"))
+        let proposal = try author.run("segment exclude pilots a --propose")["id"]
+        let id = try self.admin.run("segment exclude pilots b d --at 1h")["id"]
+        #expect(try self.admin.command("segment add pilots d").error.contains("cancel \(id)"))
+        try reviewer.run("proposal approve \(proposal) --yes")
+        #expect(try self.served() == ["b", "c", "d"])
+        self.admin.cluster.skip(.seconds(3_601))
+        #expect(try self.served() == ["c"])
+    }
+
+    @Test func filesPassNoScheduledExclusion() throws {
+        let id = try self.admin.run("segment exclude pilots a --at 1h")["id"]
+        let outcome = try self.admin.outcome(
+            "apply -f - --source git",
+            input: self.file(list: "wave", "a, b, c")
+        )
+        #expect(outcome.error.contains("not follow change set \(id)"))
+    }
+
+    @Test func aMissingSegmentIsNotCreated() throws {
+        #expect(try self.admin.refusal("segment exclude pilot a").contains("no segment pilot"))
+    }
+}
