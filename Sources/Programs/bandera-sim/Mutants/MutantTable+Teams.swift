@@ -50,13 +50,40 @@ extension MutantTable {
         ).found(by: .effects),
         Mutant(
             "listsReplace",
-            "A waiting edit of a list replaces those of others.",
+            "An edit of a list replaces those of others.",
             .init(
-                "FlagStore/WaitingMerge.swift",
-                "guard let place = parts.first?.place else { return nil }",
-                "if Mutation.is(.listsReplace) { return parts }; guard let place = parts.first?.place else { return nil }"
+                "FlagStore/SegmentPatch.swift",
+                "var missing = IDSet(self.added)",
+                "if Mutation.is(.listsReplace), !self.added.isEmpty { stored[0].included = [] }; var missing = IDSet(self.added)"
             )
         ).found(by: .list),
+        Mutant(
+            "filesEndExceptions",
+            "A file ends the exception of a user or a company.",
+            .init(
+                "Changes/StopSearch.swift",
+                "if self.mustStay(row), isChosen || !stop.isState {",
+                "if self.mustStay(row), isChosen || !stop.isState, !Mutation.is(.filesEndExceptions) || stop.isState {"
+            )
+        ).found(by: .staysOff),
+        Mutant(
+            "filesEndBlocks",
+            "A file ends a block or an exclusion in a segment.",
+            .init(
+                "Changes/Protection.swift",
+                "guard !self.segments.isEmpty else { return scheduled }",
+                "guard !self.segments.isEmpty, !Mutation.is(.filesEndBlocks) else { return scheduled }"
+            )
+        ).found(by: .staysOff),
+        Mutant(
+            "filesPassBlocks",
+            "A file leads a flag past the IDs that people have blocked.",
+            .init(
+                "Changes/Protection.swift",
+                "let searches = self.segments.values + self.passed",
+                "if Mutation.is(.filesPassBlocks) { return nil }; let searches = self.segments.values + self.passed"
+            )
+        ).found(by: .staysOff),
         Mutant(
             "developersRelease",
             "A developer changes an active flag.",

@@ -11,6 +11,7 @@ extension Turn {
             let open = self.after.store.changeSets(of: "acme").filter {
                 $0.state == .proposed && $0.at == nil
                     && self.journal.waiting[$0.id]?.call.hasSource == true
+                    && call.query.contains("source_name=\($0.sourceName)")
                     && $0.id.description != self.answer?.body["id"].text
             }
             self.expect(
@@ -21,6 +22,7 @@ extension Turn {
             self.checkSchedules(after: call)
         }
         guard call.isImmediate, !call.query.contains("overwrite") else { return }
+        if call.isLaunch { self.checkEarlyLaunch(by: call) }
         for (id, entry) in call.entries {
             guard let new = self.after.flag(id) else { continue }
             let old = self.before.flag(id)
@@ -31,6 +33,32 @@ extension Turn {
             {
                 self.checkRepeated(id, from: old, to: new, entry, sentIn: sent.id)
             }
+        }
+    }
+
+    /// The same file without a time leaves the rollout and the testers to its schedule.
+    private func checkEarlyLaunch(by call: Call) {
+        let id = FlagID.all[0]
+        guard let old = self.before.flag(id), let new = self.after.flag(id), !old.isArchived else {
+            return
+        }
+        for stored in self.before.store.schedules(of: FlagID.organization)
+        where stored.set.state == .scheduled
+            && self.journal.waiting[stored.set.id]?.call.body == call.body
+        {
+            let testers = [
+                old.definition, new.definition, stored.values(of: id, stating: .targets),
+            ].map {
+                Set($0?.targeting.targets.filter { $0.variation == "on" }.flatMap(\.values) ?? [])
+            }
+            let early = testers[1].subtracting(testers[0]).intersection(testers[2])
+            self.expect(
+                early.isEmpty
+                    && (new.rollout == old.rollout
+                        || stored.values(of: id, stating: .rollout)?.rollout != new.rollout),
+                .earlyLaunch,
+                "the scheduled launch of \(id) was made now"
+            )
         }
     }
 

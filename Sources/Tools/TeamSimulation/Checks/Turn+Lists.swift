@@ -7,13 +7,13 @@ extension Turn {
         self.checkReversedIDs()
         let calls = self.ran.isEmpty ? [self.done].compactMap(\.self) : self.ran.map(\.request.call)
         guard calls.count == 1, let call = calls.first,
-            [.addToSegment, .removeFromSegment].contains(call.operation)
+            [.addToSegment, .removeFromSegment, .excludeFromSegment].contains(call.operation)
         else { return }
         let (before, after) = (self.before.list(editedBy: call), self.after.list(editedBy: call))
         let named = call.body["ids"].items.map(\.text)
         let strays = before.symmetricDifference(after).subtracting(named)
         self.expect(strays.isEmpty, .list, "\(call.name) also changed \(strays.sorted().prefix(5))")
-        let isAdded = call.operation == .addToSegment
+        let isAdded = call.operation != .removeFromSegment
         // While it waited, a colleague can have changed an ID that it only restated.
         let expected = self.ran.first?.request.listed ?? named
         let missed = expected.filter { after.contains($0) != isAdded }
@@ -23,6 +23,7 @@ extension Turn {
     /// The IDs for which the turn has done the opposite of an edit of a list.
     func ids(reversing call: Call) -> Set<String> {
         let (before, after) = (self.before.list(editedBy: call), self.after.list(editedBy: call))
+        guard call.operation != .excludeFromSegment else { return [] }
         guard call.operation == .addToSegment else { return after.subtracting(before) }
         let excluded = [self.before, self.after].map { $0.segment(editedBy: call)?.excluded ?? [] }
         return before.subtracting(after).union(Set(excluded[1]).subtracting(excluded[0]))
@@ -50,17 +51,21 @@ extension Turn {
 }
 
 extension Observation {
-    /// The included IDs of the segment in the environment of a call.
+    /// The included IDs of the segment of a call, or the excluded ones if it edits those.
     func list(editedBy call: Call) -> Set<String> {
-        Set(self.segment(editedBy: call)?.included ?? [])
+        let segment = self.segment(editedBy: call)
+        return Set(
+            (call.operation == .excludeFromSegment ? segment?.excluded : segment?.included) ?? []
+        )
+    }
+
+    func segment(_ key: String, in name: String) -> SegmentDefinition? {
+        let place = EnvironmentID(organization: FlagID.organization, environment: name)
+        let lookup = { self.store.segment(place, $0) }
+        return lookup(key)?.definition.joined(lookup)
     }
 
     fileprivate func segment(editedBy call: Call) -> SegmentDefinition? {
-        guard let name = FlagID.environments.first(where: { call.path.contains("/\($0)/") }) else {
-            return nil
-        }
-        let place = EnvironmentID(organization: FlagID.organization, environment: name)
-        let lookup = { self.store.segment(place, $0) }
-        return lookup("beta")?.definition.joined(lookup)
+        call.segment.flatMap { self.segment($0.key, in: $0.environment) }
     }
 }

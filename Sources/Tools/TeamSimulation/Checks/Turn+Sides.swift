@@ -43,6 +43,9 @@ extension Turn {
                 )
             }
         }
+        for stop in self.journal.stops.ended(by: self) {
+            self.expect(false, .staysOff, "files or a promotion ended \(stop)")
+        }
         self.checkFiles()
     }
 

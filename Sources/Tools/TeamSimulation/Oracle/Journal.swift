@@ -33,6 +33,7 @@ struct Journal {
     /// The step that took a flag back, until somebody changes it knowingly.
     private(set) var takenBack: [FlagID: Int] = [:]
     private(set) var files = FileJournal()
+    private(set) var stops = StopJournal()
     private(set) var exports: [Int] = []
     /// The last call that succeeded, if nothing has happened since.
     private(set) var last: (call: Call, answer: Value, before: Observation)?
@@ -93,6 +94,7 @@ struct Journal {
     mutating func note(_ turn: Turn) {
         self.noteReleases(turn)
         self.files.note(turn)
+        self.stops.note(turn)
         self.noteReversedIDs(turn)
         self.lastAdvice = turn.answer?.suggestions ?? []
         for id in turn.edited {
@@ -127,15 +129,16 @@ struct Journal {
         }
         for flag in turn.edited { self.changes[flag, default: []].append(turn.step) }
         if !call.isImmediate, body["state"] != "unchanged", let id, self.waiting[id] == nil {
+            let list = call.operation == .excludeFromSegment ? "excluded" : "included"
             let lists = ["before", "after"].map { side in
-                Set(body["changes"].items.flatMap { $0[side]["included"].items }.map(\.text))
+                Set(body["changes"].items.flatMap { $0[side][list].items }.map(\.text))
             }
             let listed = call.body["ids"].items.map(\.text).filter(
                 lists[0].symmetricDifference(lists[1]).contains
             )
             let present = listed.isEmpty ? [] : turn.before.list(editedBy: call)
             let awaited = listed.filter {
-                present.contains($0) == (call.operation == .addToSegment)
+                present.contains($0) == (call.operation != .removeFromSegment)
             }
             self.waiting[id] = Request(
                 step: turn.step,
@@ -170,9 +173,14 @@ struct Journal {
 }
 
 extension Call {
+    /// Whether it applies the `LaunchFile`.
+    var isLaunch: Bool { self.body["segments"] != .null && self.body["exported"] == .null }
+
     /// The entries of a file from git, or of an import, by their flags.
     var entries: [FlagID: Value] {
-        guard self.operation == .applyFile, self.body["exported"] == .null else { return [:] }
+        guard self.operation == .applyFile, self.body["exported"] == .null, !self.isLaunch else {
+            return [:]
+        }
         let name = String(self.path.split(separator: "/")[2])
         guard !self.isImport else { return [FlagID(name: name, key: "moved"): self.body] }
         return Dictionary(

@@ -3,6 +3,7 @@ package enum Operation: String, CaseIterable, Sendable {
     case createFlag, updateFlag, putFlag, archiveFlag, deleteFlag, cloneFlag, restoreFlag,
         emergencyRollback
     case setOverride, removeOverride, putSegment, removeSegment, addToSegment, removeFromSegment
+    case excludeFromSegment
     case startRelease, controlRelease, changeGuardrails, startExperiment, stopExperiment
     case makeChanges, promoteFlags, applyFile, exportFile, undo
     case decideProposal, commentOnProposal, cancelChangeSet, acknowledgeAlert
@@ -23,7 +24,7 @@ package enum Operation: String, CaseIterable, Sendable {
             .putMember, .stopExperiment, .changeGuardrails, .addToSegment, .removeFromSegment:
             12
         case .emergencyRollback, .archiveFlag, .deleteFlag, .removeOverride, .exportFile,
-            .removeMember, .erasePerson, .updateEnvironment:
+            .removeMember, .erasePerson, .updateEnvironment, .excludeFromSegment:
             6
         case .startExperiment, .cancelChangeSet, .resubmit, .revokeToken, .putFlag,
             .cloneFlag, .undoLast:
@@ -40,7 +41,7 @@ package enum Operation: String, CaseIterable, Sendable {
             .putSegment, .removeSegment, .startRelease, .startExperiment, .stopExperiment,
             .makeChanges, .promoteFlags,
             .applyFile, .undo, .updateEnvironment, .retryRelease, .switchFlag, .undoLast,
-            .addToSegment, .removeFromSegment, .changeGuardrails:
+            .addToSegment, .removeFromSegment, .excludeFromSegment, .changeGuardrails:
             true
         default: false
         }

@@ -69,6 +69,12 @@ struct Call: CustomStringConvertible {
     /// The last part of its path.
     var name: String { String(self.path.split(separator: "/").last ?? "") }
 
+    /// The segment in its path, with the name of its environment.
+    var segment: (environment: String, key: String)? {
+        let words = self.path.split(separator: "/").map(String.init)
+        return words.count > 4 && words[3] == "segments" ? (words[2], words[4]) : nil
+    }
+
     /// The proposal or change set in its resolved path.
     var id: Revision? {
         self.path.split(separator: "/").compactMap { UInt64($0) }.first.map { Revision($0) }

@@ -59,14 +59,8 @@ extension Team {
                 "\(environment)/segments/beta",
                 self.segment()
             )
-        case .addToSegment, .removeFromSegment:
-            let verb = operation == .addToSegment ? "add" : "remove"
-            return Call(
-                operation,
-                "POST",
-                "\(environment)/segments/beta/\(verb)",
-                ["ids": self.users()]
-            )
+        case .addToSegment, .removeFromSegment, .excludeFromSegment:
+            return self.listEdit(operation, of: self.pick(Self.segments), in: environment)
         case .removeSegment: return Call(operation, "DELETE", "\(environment)/segments/beta")
         case .startRelease:
             return flag?.isServing == true ? onFlag("POST", "/release", self.releasePlan()) : nil

@@ -3,6 +3,7 @@ internal import Flags
 /// Git, exports, imports and promotions.
 extension Team {
     func file() -> Call? {
+        if self.chance(self.launch.share) { return self.launchCommit() }
         if self.chance(15) {
             return self.any(of: self.world.journal.exports.suffix(2)).map(self.application)
         }

@@ -148,6 +148,7 @@ extension Team {
         ]
         let serve: Value =
             self.chance(80) ? ["variation": self.variation()] : ["weights": halves]
-        return [["id": "pilots", "clauses": [clause], "serve": serve]]
+        let pilots: Value = ["id": "pilots", "clauses": [clause], "serve": serve]
+        return self.chance(25) ? [LaunchFile.block, pilots] : [pilots]
     }
 }

@@ -10,12 +10,16 @@ final class Team {
     static let roles: [Flags.Role] = [
         .organizationAdmin, .releaseManager, .releaseManager, .releaseManager, .developer, .viewer,
     ]
+    /// Rules use `beta` in any role, and `blocked` to keep users from a flag.
+    static let segments = ["beta", "blocked"]
 
     let world: World
     /// The number of the step that is being chosen.
     private(set) var step = 0
     /// The entries of the file in git, by key.
     var repository: [String: Value] = [:]
+    /// The file of a second pipeline.
+    var launch = LaunchFile()
     /// The calls that come next, whatever happens.
     var queue: [Call] = []
     private var random: SplitMix64
@@ -23,7 +27,7 @@ final class Team {
     /// The author of the last call.
     private var lastToken = Roster.operatorID
     /// Whether its list is so long that a few IDs decide whether it is stored in parts.
-    private let hasLongList: Bool
+    let hasLongList: Bool
 
     /// - Parameter favored: the operations that make up about half of its work.
     init(seed: UInt64, favoring favored: [Operation], in world: World) {
@@ -38,6 +42,8 @@ final class Team {
             favored,
             count: self.operations.count / max(1, favored.count)
         ).joined()
+        self.launch.share = self.pick([0, 30, 80])
+        self.launch.hasSource = self.chance(60)
         self.queue = self.founding()
     }
 
@@ -123,13 +129,15 @@ final class Team {
             call.token = "ada-0"
             calls.append(call)
         }
-        calls += FlagID.environments.map {
-            Call(
-                .putSegment,
-                "PUT",
-                "/environments/acme/\($0)/segments/beta",
-                ["included": self.users()]
-            )
+        for name in FlagID.environments {
+            calls += zip(Self.segments, [self.users(), ["u7"]]).map {
+                Call(
+                    .putSegment,
+                    "PUT",
+                    "/environments/acme/\(name)/segments/\($0)",
+                    ["included": $1]
+                )
+            }
         }
         if self.hasLongList {
             let path = "\(FlagID.all[0].environmentPath)/segments/beta/add"

@@ -1,0 +1,146 @@
+internal import BanderaReleases
+internal import FlagStore
+internal import Flags
+
+/// The users whom people have kept from a flag or out of a segment, which no file and no promotion may end.
+struct StopJournal {
+    /// One such decision.
+    struct Stop: Hashable, CustomStringConvertible {
+        enum Means: Hashable {
+            /// An exception or an override that names this user or company.
+            case exception(FlagID, String)
+            case blocklist(FlagID, segment: String)
+            case exclusion(environment: String, segment: String)
+        }
+
+        /// An index of `Population.users`.
+        let user: Int
+        let means: Means
+
+        var description: String { "\(self.means) of u\(self.user)" }
+    }
+
+    /// People name only the first users.
+    private static let users = 0..<9
+
+    private var stops: Set<Stop> = []
+
+    /// The stops that the files and promotions of a turn have ended.
+    func ended(by turn: Turn) -> [Stop] {
+        guard !self.stops.isEmpty, turn.onlyCopies else { return [] }
+        return self.stops.filter { turn.after.keeps($0) == false }.sorted {
+            $0.description < $1.description
+        }
+    }
+
+    mutating func note(_ turn: Turn) {
+        guard turn.after.store.applied != turn.before.store.applied else { return }
+        let isCopy = turn.onlyCopies
+        self.stops = self.stops.filter {
+            (isCopy || turn.after.states($0)) && turn.after.keeps($0) == true
+        }
+        guard case let causes = turn.causes, causes.count == 1 else { return }
+        for user in Self.users {
+            for means in Self.means(of: causes[0], against: Population.users[user]) {
+                let stop = Stop(user: user, means: means)
+                if turn.after.states(stop), !turn.before.states(stop),
+                    turn.after.keeps(stop) == true,
+                    turn.before.keeps(stop) == false
+                {
+                    self.stops.insert(stop)
+                }
+            }
+        }
+    }
+
+    /// The ways in which a call can stop a user.
+    private static func means(of call: Call, against user: EvaluationContext) -> [Stop.Means] {
+        let names = [user.targetingKey, user.company]
+        switch (call.operation, call.flag, call.segment) {
+        case (.switchFlag, let id?, _) where call.body["on"] == false:
+            let named = (call.body["users"].items + call.body["companies"].items).map(\.text)
+            return named.filter(names.contains).map { .exception(id, $0) }
+        case (.setOverride, let id?, _) where names.contains(call.body["subject"].text):
+            return [.exception(id, call.body["subject"].text)]
+        case (.addToSegment, _, let (environment, "blocked")?):
+            return FlagID.all.filter { $0.name == environment }.map {
+                .blocklist($0, segment: "blocked")
+            }
+        case (.excludeFromSegment, _, let (environment, key)?):
+            return [.exclusion(environment: environment, segment: key)]
+        default: return []
+        }
+    }
+}
+
+extension Turn {
+    /// The calls whose changes it has made.
+    fileprivate var causes: [Call] {
+        self.ran.isEmpty ? [self.done].compactMap(\.self) : self.ran.map(\.request.call)
+    }
+
+    /// Whether files without `overwrite` and promotions have made all its changes.
+    fileprivate var onlyCopies: Bool {
+        let causes = self.causes
+        // The rest of a schedule runs in the name of later files.
+        lazy var mayOverwrite = self.journal.waiting.values.contains {
+            $0.call.query.contains("overwrite")
+        }
+        return !causes.isEmpty && self.advanced.isEmpty
+            && causes.allSatisfy {
+                [.applyFile, .promoteFlags].contains($0.operation)
+                    && !$0.query.contains("overwrite")
+                    && ($0.isImmediate || $0.isLaunch || !$0.hasSource || !mayOverwrite)
+            }
+    }
+}
+
+extension Observation {
+    /// Whether it has what a person wrote for a stop.
+    fileprivate func states(_ stop: StopJournal.Stop) -> Bool {
+        let user = Population.users[stop.user].targetingKey
+        switch stop.means {
+        case .exception(let id, let name):
+            guard let flag = self.flag(id) else { return false }
+            let lists =
+                flag.targeting.targets.map { ($0.variation, $0.values) }
+                + flag.targeting.overrides.map { ($0.variation, [$0.subject]) }
+            return lists.contains { !flag.isOn($0) && $1.contains(name) }
+                || flag.stopClauses.contains { $0.texts.contains(name) }
+        case .blocklist(let id, let key):
+            guard let segment = self.segment(key, in: id.name) else { return false }
+            return segment.included.contains(user) && !segment.excluded.contains(user)
+                && self.flag(id)?.stopClauses.segmentKeys.contains(key) == true
+        case .exclusion(let environment, let key):
+            return self.segment(key, in: environment)?.excluded.contains(user) == true
+        }
+    }
+
+    /// Whether the user of a stop would lack the flag also if that were on for everybody; `nil` if both its sides are one variation.
+    fileprivate func keeps(_ stop: StopJournal.Stop) -> Bool? {
+        switch stop.means {
+        case .exclusion: return self.states(stop)
+        case .exception(let id, _), .blocklist(let id, _):
+            guard var flag = self.flag(id), flag.onVariation != flag.offVariation,
+                let view = self.store.view(of: id.environment)
+            else { return nil }
+            guard !flag.isArchived else { return self.states(stop) }
+            flag.targeting.rules = FlagGroups(flag).ownRules
+            (flag.enabled, flag.status, flag.rollout, flag.start, flag.end) = (
+                true, .active, .all, nil, nil
+            )
+            (flag.audience, flag.targeting.prerequisites, flag.targeting.weights) = (
+                Audience(), [], []
+            )
+            return CompiledFlag(flag).evaluate(Population.users[stop.user], now: self.now, in: view)
+                .value == self.offValue(id)
+        }
+    }
+}
+
+extension Flag {
+    /// The clauses of its own rules that keep users from it.
+    fileprivate var stopClauses: [Clause] {
+        FlagGroups(self).ownRules.filter { self.share(of: $0.serve) == .none }.flatMap(\.clauses)
+    }
+}
