@@ -22,49 +22,6 @@ package struct IDList: Equatable, Sendable {
             + [self.doubt?.placed, self.rival.map { .otherColumn($0) }].compactMap(\.self)
     }
 
-    private static let mail = ["email", "email address", "mail", "correo", "correo electrónico"]
-
-    /// Words that head a single column, but choose none in a table.
-    private static let otherHeadings = [
-        "tenant", "contact", "contacto", "organization", "organisation", "organización",
-        "workspace",
-    ]
-
-    /// The usual headings of the values of an attribute; an earlier one is preferred.
-    private static func headings(for attribute: String) -> [String] {
-        let general = ["id", "identifier", "identificador", "key", "clave"]
-        switch attribute {
-        case "", Flag.targetingKeyName:
-            let own = [
-                Flag.targetingKeyName, "user id", "id usuario", "id de usuario", "id del usuario",
-                "user uuid",
-            ]
-            let others = [
-                "uid", "uuid", "customer id", "id cliente", "user", "username", "usuario",
-                "customer", "cliente", "account", "cuenta", "account id", "client id", "member id",
-                "person id", "distinct id", "external id",
-            ]
-            return own + general + others + Self.mail
-        case "company": return CompanySheet.columns.prefix(2).flatMap { $0.aliases + [$0.name] }
-        case "email": return Self.mail
-        default: return [attribute] + general
-        }
-    }
-
-    /// Whether a heading can only be that of companies.
-    package static func namesCompanies(_ heading: String) -> Bool {
-        [
-            "company", "company id", "companies", "empresa", "id empresa", "id de empresa",
-            "empresas",
-        ]
-        .map(SheetColumn.folded).contains(SheetColumn.folded(heading))
-    }
-
-    /// Whether a heading mentions users.
-    package static func namesUsers(_ heading: String) -> Bool {
-        ["user", "usuario"].contains(where: heading.lowercased().contains)
-    }
-
     /// Reads a file.
     ///
     /// - Parameters:
@@ -96,6 +53,9 @@ package struct IDList: Equatable, Sendable {
             if let header = Self.header(in: rows, names, isNamed: !column.isEmpty) {
                 try source.checkSections(in: header.column, of: rows[header.row])
                 try self.readColumn(header.column, of: rows[header.row...])
+                if self.heading.isDatum, self.ids.first?.isDatum != false {
+                    throw SheetProblem(.noHeadings)
+                }
                 var others = rows[header.row].cells
                 others.remove(at: header.column)
                 let isSubstitute = column.isEmpty && Self.isSubstitute(self.heading, for: attribute)
@@ -131,34 +91,11 @@ package struct IDList: Equatable, Sendable {
         guard !self.ids.isEmpty else { throw SheetProblem(self.origin.warnings.first ?? .noIDs) }
     }
 
-    /// Whether a heading is that of addresses, accounts or names, which are read for lack of a known column of IDs.
-    private static func isSubstitute(_ heading: String, for attribute: String) -> Bool {
-        guard attribute != "company" else {
-            return ["name", "nombre"].contains(where: heading.lowercased().contains)
-        }
-        return ["", Flag.targetingKeyName].contains(attribute)
-            && Self.rank(of: heading, among: Self.mail + ["account", "account id", "cuenta"]) != nil
-    }
-
-    /// Whether a heading can also be that of a number of people, as in `Company,Users`.
-    private static func canCount(_ heading: String) -> Bool {
-        ["users", "usuarios", "customers", "clientes", "accounts", "cuentas"].contains(
-            heading.lowercased()
-        )
-    }
-
     /// The refusal of a table in which no column is clearly that of the IDs.
     private static func problem(ofColumnsIn header: SheetRow) -> SheetProblem {
+        guard !header.cells.contains(where: \.isDatum) else { return SheetProblem(.noHeadings) }
         let names = Self.filled(header).prefix(12).map { "'\($0.prefix(40))'" }
         return SheetProblem(.whichColumn(names.joined(separator: ", ")))
-    }
-
-    /// Whether a name ends with the word ID, as `distinct_id` and `accountId` do.
-    private static func endsInID(_ name: String) -> Bool {
-        ["_id", "-id", " id", ".id", "_uuid", " uuid"].contains(where: name.lowercased().hasSuffix)
-            || ["Id", "ID"].contains(where: name.hasSuffix)
-                && name.dropLast(2).allSatisfy(\.isLetter)
-                && name.dropLast(2).last?.isLowercase == true
     }
 
     /// A list from a query or a program, such as `('ana', 'luis')`, without its brackets.
@@ -243,6 +180,17 @@ package struct IDList: Equatable, Sendable {
             }
             rows.append(SheetRow(number: row.number, cells: row.cells.map(\.withoutComment)))
         }
+        // An ID can have a bar too.
+        if separator == UInt8(ascii: "|"),
+            let header = rows.prefix(SheetLimits.headerRowsMax).first(where: {
+                $0.cells.count > 1 && Self.column(in: $0, names) != nil
+            }),
+            let row = rows.first(where: {
+                $0.number > header.number && $0.cells.count > header.cells.count
+            })
+        {
+            throw SheetProblem(.moreCellsThanHeadings, row: row.number)
+        }
         return rows
     }
 
@@ -250,6 +198,7 @@ package struct IDList: Equatable, Sendable {
     private static func areColumns(_ rows: [SheetRow], _ names: [String]) -> Bool {
         rows.first.flatMap { Self.column(in: $0, names) } != nil
             || rows.contains { $0.cells.contains { $0.contains(" ") } }
+            || rows.allSatisfy { $0.cells[0].isDatum }
             || rows.count > 3 && Set(rows.map { $0.cells[0] }).count == rows.count
     }
 
@@ -259,20 +208,6 @@ package struct IDList: Equatable, Sendable {
     private static func titles(of rows: [SheetRow]) -> Int? {
         rows.allSatisfy { Self.filled($0).count == 1 }
             ? rows.prefix { Self.filled($0)[0].contains(" ") }.count : nil
-    }
-
-    /// The position of a heading among some, in the singular or the plural.
-    private static func rank(of heading: String, among names: [String]) -> Int? {
-        let folded = SheetColumn.folded(heading)
-        return names.lazy.map(SheetColumn.folded).firstIndex { [$0, $0 + "s"].contains(folded) }
-    }
-
-    /// The position of the first of some headings that a row has.
-    private static func column(in row: SheetRow, _ names: [String]) -> Int? {
-        let folded = row.cells.map(SheetColumn.folded)
-        return names.lazy.map(SheetColumn.folded).flatMap { [$0, $0 + "s"] }.compactMap(
-            folded.firstIndex
-        ).first
     }
 
     /// The position of the cell with one of some headings.
@@ -316,6 +251,11 @@ package struct IDList: Equatable, Sendable {
             guard !row.isComment else {
                 self.doubt = self.doubt ?? SheetProblem(.rowOrComment, row: row.number)
                 continue
+            }
+            if row.cells.dropFirst(column).first != self.heading, row.cells.contains(self.heading),
+                Self.endsInID(self.heading) || Set(row.cells).isSuperset(of: header)
+            {
+                throw SheetProblem(.columnsChange, row: row.number)
             }
             // An unquoted separator in a name moves the later cells.
             if column > 0, self.origin.sheet == nil,
@@ -407,6 +347,14 @@ extension String {
         let words = self.split(whereSeparator: \.isWhitespace)
         let hasComment = words.count > 2 && words[1] == "#" && words[2].first?.isDigit == false
         return hasComment ? String(words[0]) : self
+    }
+
+    /// Whether it is a number, an address or a long code, and so rather a value than a heading.
+    fileprivate var isDatum: Bool {
+        let digits = self.count(where: \.isNumber)
+        return !self.contains(" ")
+            && (self.contains("@") || digits > 0 && digits == self.count
+                || digits > 3 && self.count >= 16)
     }
 
     /// Whether it is the first line of a database client that prints each field on its own.

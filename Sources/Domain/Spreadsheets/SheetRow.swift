@@ -103,6 +103,12 @@ struct SheetRowReader {
         guard self.position == self.text.count || self.isEnd(self.text[self.position]) else {
             throw self.problem(.textAfterQuote)
         }
+        // Database clients quote nothing, so the quotes in two of their rows would hide those between them.
+        if "\t|".utf8.contains(self.separator),
+            bytes.drop(while: { $0 != Self.lineFeed }).contains(self.separator)
+        {
+            throw self.problem(.unclosedQuote)
+        }
         return try self.string(bytes[...])
     }
 

@@ -170,4 +170,15 @@ struct IDListTests {
         #expect(throws: SheetProblem.self) { try self.ids(table) }
         #expect(try self.ids(table, column: "Users") == ["12", "40"])
     }
+
+    @Test(arguments: [
+        ("user_id\tnote\nt1\t\"big\nt2\tok\nt3\tscreen 27\"\nt4\tx", ""),
+        ("user_id|name\nauth0|123|Ana\nauth0|456|Luis", ""),
+        ("User ID,Seats\n1001,3\nSeats,User ID\n5,1002", ""),
+        ("1963ba9b-52b7-4da9-b689-c765c13d89db|Ana\nea3a2cc1-73cb-4f18-8a39-36e31c6c645e|Luis", ""),
+        ("1001,Ana\n1002,Luis", "1001"),
+    ])
+    func aTableThatWouldLoseRowsIsRefused(text: String, column: String) {
+        #expect(throws: SheetProblem.self) { try self.ids(text, column: column) }
+    }
 }

@@ -161,6 +161,16 @@ extension Phrase {
         es:
             "el libro ocupa más de {0} MiB al descomprimirlo, o tiene más de {1} MiB de texto: copia las columnas necesarias a otro"
     )
+    static let noHeadings = Phrase(
+        en:
+            "the first row has values, and no headings: add a row above it that calls one column ID",
+        es:
+            "la primera fila tiene valores, y no encabezados: agrega encima una fila que llame ID a una columna"
+    )
+    static let columnsChange = Phrase(
+        en: "another table begins, with its columns in another order: send each table by itself",
+        es: "empieza otra tabla, con sus columnas en otro orden: envía cada tabla por separado"
+    )
     static let whichColumn = Phrase(
         en: "the file has the columns {0}: name the one with the IDs (--column), or call it ID",
         es: "el archivo tiene las columnas {0}: indica la de los ID (--column), o llámala ID"
