@@ -65,4 +65,26 @@ struct ExclusionTests {
     @Test func aMissingSegmentIsNotCreated() throws {
         #expect(try self.admin.refusal("segment exclude pilot a").contains("no segment pilot"))
     }
+
+    @Test(arguments: ["exclude", "remove"]) func anIDInAnotherLetterCaseIsNamed(verb: String) throws
+    {
+        #expect(
+            try self.admin.command("segment \(verb) pilots A b").error.contains(#"still has "a":"#)
+        )
+    }
+
+    @Test(arguments: [
+        "rules: ['pilot: user in a, b -> on']", "targets: [{variation: 'on', values: [a, b]}]",
+    ])
+    func filesThatCopyTheListIntoTheFlagEndNoExclusion(fields: String) throws {
+        try self.admin.run("segment exclude pilots a")
+        let file = "flags: [{key: pay, enabled: true, status: active, \(fields)}]"
+        #expect(
+            try self.admin.outcome("apply -f - --source git", input: file).error.contains(
+                "excluded from"
+            )
+        )
+        try self.admin.command("apply -f - --source git", input: file.replacing("a, b", with: "b"))
+        #expect(try self.served() == ["b"])
+    }
 }

@@ -282,4 +282,30 @@ struct PromotionTests {
         try admin.run("segment add blocked ana --at 1h")
         #expect(try admin.refusal("\(self.promote) --at 2h").contains(#""ana""#))
     }
+
+    @Test(arguments: ["segment early", "user in ana, bob"])
+    func aPromotionPassesNoExclusion(condition: String) throws {
+        let admin = try Acme.startWithStaging()
+        for condition in ["segment pilots", condition] {
+            let file = """
+                segments: [{key: pilots, included: [ana, bob]}, {key: early, included: [ana, bob]}]
+                flags: [{key: pay, enabled: true, status: active, rules: ['pilot: \(condition) -> on']}]
+                """
+            try admin.command("apply -f - -e acme/staging", input: file)
+            if condition == "segment pilots" {
+                try admin.run("\(self.promote) --include enabled,status")
+            }
+        }
+        try admin.run("segment exclude pilots bob")
+        #expect(try admin.refusal(self.promote).contains(#""bob", which somebody has excluded"#))
+        try admin.run("segment add pilots bob")
+        try admin.run(self.promote)
+    }
+
+    @Test func aPromotionNamesTheScheduledOneThatItBringsEarly() throws {
+        let admin = try Acme.startWithPay()
+        try admin.createFlag("pay", ["description": "new"], in: Acme.staging)
+        let id = try admin.run("\(self.promote) --at 1h")["id"]
+        #expect(try admin.command(self.promote).error.contains("change set \(id) was to promote"))
+    }
 }

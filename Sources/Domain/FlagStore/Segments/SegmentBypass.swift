@@ -34,6 +34,8 @@ package struct SegmentBypass: Hashable {
     package let new: Set<String>
     /// Those, and the others in its role that change.
     private let successors: Set<String>
+    /// The IDs that the flag newly names itself, if the segment gave it and changes or is dropped.
+    private var named: Set<Value> = []
     /// Whether the flag is for everybody, and so needs no list.
     private let isForAll: Bool
 
@@ -45,6 +47,12 @@ package struct SegmentBypass: Hashable {
         self.successors = self.new.union(all.filter { $0 != key && after.segments.isChanged($0) })
         self.isForAll = after.flag.rollout == .all && after.flag.rolloutAudience.isEverybody
         if isStop, !self.isDropped { self.lead = after.lead(over: key, replacing: key, of: before) }
+        if !isStop, self.isDropped || after.segments.isChanged(key),
+            let field = before.segments[key]?.field,
+            after.flag.definition != before.flag.definition
+        {
+            self.named = after.values(of: field).subtracting(before.values(of: field))
+        }
         for other in all where other != key && (self.isDropped || self.lead?.isEmpty == false) {
             let lead = isStop ? after.lead(over: other, replacing: key, of: before) : .init()
             if !lead.hasNewRule { self.others[other] = lead.ids }
@@ -57,7 +65,7 @@ package struct SegmentBypass: Hashable {
             before.stopping.sorted().map { ($0, true) }
             + before.giving.sorted().map { ($0, false) }
         return roles.map { SegmentBypass($0, isStop: $1, from: before, to: after) }.filter {
-            !$0.successors.isEmpty || $0.isDropped || $0.lead?.isEmpty == false
+            !$0.successors.isEmpty || !$0.named.isEmpty || $0.isDropped || $0.lead?.isEmpty == false
         }
     }
 
@@ -99,7 +107,7 @@ package struct SegmentBypass: Hashable {
             let field = after[self.key]?.field ?? ""
             let open = self.isDropped ? self.successors.filter { !after.isList($0, of: field) } : []
             return entries.filter { id in
-                self.arrives(id, in: after) && leaves(id)
+                (self.arrives(id, in: after) || self.named.contains(id)) && leaves(id)
                     || open.contains { !after.entries(.excluded, of: $0).contains(id) }
             }
         case .excluded: return []

@@ -109,6 +109,15 @@ package struct SegmentReach {
         return lead
     }
 
+    /// The values of a field that its lists, rules and audience give the flag without a segment.
+    func values(of field: String) -> Set<Value> {
+        let rules = self.flag.targeting.rules.filter { self.flag.share(of: $0.serve) > .none }
+        let clauses = rules.flatMap(\.clauses) + self.flag.rolloutAudience.clauses
+        return self.testers(of: field).union(
+            clauses.filter { $0.listedField == field }.flatMap(\.values)
+        )
+    }
+
     /// The field and the value of each user or group to which its targets and overrides give the flag.
     private var testers: Set<[String]> {
         let rows = FlagRanking(self.flag).rows.filter { $0.share > .none && !$0.isMoved }

@@ -29,8 +29,9 @@ extension PromoteRequest: ChangeSetRequest {
         guard self.from != self.to else { throw .invalid(.sameEnvironment(promotion.source)) }
         guard !self.flags.isEmpty else { throw .invalid(.nothingToPromote) }
         for key in self.flags { try promotion.addFlag(FlagKey(key)) }
+        let time = try ScheduledTime(self.terms.at, of: self.organization, in: present)?.time
         try promotion.checkBlocklists(
-            at: try ScheduledTime(self.terms.at, of: self.organization, in: present)?.time,
+            at: time,
             after: ScheduledHistory(
                 of: try present.schedules(
                     before: self.terms,
@@ -42,6 +43,16 @@ extension PromoteRequest: ChangeSetRequest {
             )
         )
         promotion.summarize(isLater: self.terms.isLater)
+        let written = Set(promotion.draft.writes.map(\.part.object).filter { $0.kind == .flag })
+        for stored in present.store.schedules(of: self.organization)
+        where time == nil && stored.set.source == ChangeSet.promotionSource
+            && stored.parts.contains(where: { written.contains($0.object) })
+        {
+            guard let at = stored.set.at else { continue }
+            promotion.draft.warnings.append(
+                .promotesEarly(stored.set.id, present.scheduledTime(at, of: self.organization))
+            )
+        }
         return promotion.draft
     }
 

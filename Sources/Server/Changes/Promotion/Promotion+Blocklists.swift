@@ -12,15 +12,17 @@ extension Promotion {
         let index = SegmentIndex { [store = self.context.store, place = self.target] in
             store.segment(place, $0)
         }
-        let stopping = self.changed.flatMap { SegmentReach(of: $0.flag, in: index).stopping }
+        let used = self.changed.map { SegmentReach(of: $0.flag, in: index) }.flatMap {
+            $0.stopping.union($0.giving)
+        }
         return Set(
-            (self.replacedSegments + stopping).map {
+            (self.replacedSegments + used).map {
                 ChangedObject(.segment, $0, in: self.target.environment)
             }
         )
     }
 
-    /// Refuses to lead a flag past the IDs of a segment for which it is off, unless they are those of the source, which has let them through.
+    /// Refuses to lead a flag past the IDs of a segment for which it is off, unless they are those of the source, which has let them through, and past an exclusion.
     ///
     /// - Parameters:
     ///   - time: that of the promotion; `nil` is now.
@@ -41,8 +43,21 @@ extension Promotion {
             for bypass in SegmentBypass.all(from: SegmentReach(of: flag, in: after.base), to: reach)
             where known.insert(bypass).inserted {
                 all.append((flag.key, bypass))
-                guard bypass.isStop, !self.included.contains(.rules)
-                else { continue }
+                guard !self.included.contains(.rules) else { continue }
+                guard bypass.isStop else {
+                    let entries = bypass.entries(.excluded, in: after)
+                    guard
+                        let ids = try self.ownEdits(.excluded, of: entries, in: bypass.key, earlier)
+                            .names
+                    else { continue }
+                    let message = Phrase.promotionPassesExclusion(
+                        flag.key,
+                        self.target,
+                        ids,
+                        bypass.key
+                    )
+                    throw Status(Refusal(code: .illegalTransition, message: message))
+                }
                 let others = reach.stopping.subtracting([bypass.key])
                 let entries = bypass.entries(.added, in: after)
                 var passed = entries.filter { id in

@@ -100,6 +100,18 @@ extension Phrase {
         es:
             "el flag {0} en {1} tendría más usuarios antes del segmento {3}, y podría dejar de estar apagado para {2}: para evitarlo, apaga antes allí el flag para ese segmento con 'flag off --segment'; para permitirlo, incluye las reglas («rules»)"
     )
+    static let promotionPassesExclusion = Phrase(
+        en:
+            "flag {0} in {1} would be on for {2}, which somebody has excluded from segment {3}: to keep that, leave them out of the promoted flag and its segments; to end it, add them to that segment in the target first, or include the rules",
+        es:
+            "el flag {0} en {1} quedaría encendido para {2}, que alguien excluyó del segmento {3}: para evitarlo, déjalos fuera del flag promovido y de sus segmentos; para permitirlo, agrégalos antes a ese segmento en el destino, o incluye las reglas («rules»)"
+    )
+    static let promotesEarly = Phrase(
+        en:
+            "this is early for what change set {0} was to promote at {1}: it is served now; to keep that time, use --at",
+        es:
+            "esto adelanta lo que el conjunto de cambios {0} iba a promover el {1}: se sirve ahora; para conservar esa hora, usa --at"
+    )
     static let promotionPassesBlock = Phrase(
         en:
             "flag {0} in {1} would no longer be off for {2}, from segment {3}: to keep that, add them to the blocklist of the promoted flag in both environments, and name them nowhere ahead of it; to end it, take them out of that segment first, or include the rules",
