@@ -304,4 +304,11 @@ struct LongListTests {
         )
         #expect(try self.included() == ["u1"] && self.stored().count == 1)
     }
+
+    @Test func aReadThatIsPutBackNamesTheIDsThatItKeeps() throws {
+        try self.apply(Self.ids(17_000))
+        let path = "\(Acme.production)/segments/beta"
+        let answer = try self.admin.send("PUT", path, try self.admin.get(path))
+        #expect(answer["warnings"].description.contains("keeps 17000 other IDs"))
+    }
 }

@@ -54,7 +54,8 @@ extension ChangesFeature {
         )
         let work = store.work(applying: write.command)
         let plan = { @Sendable () throws(Status) in
-            try self.plan(write, queryWarnings: warnings, in: planning)
+            let unread = write.warnings(aboutUnreadIDsIn: store)
+            return try self.plan(write, warnings: warnings + unread, in: planning)
         }
         let planned: PlannedAnswer
         // Trying a change set can take long.
@@ -136,7 +137,7 @@ extension ChangesFeature {
     /// Checks and plans a completed write.
     private func plan(
         _ write: WriteRequest,
-        queryWarnings: [Phrase],
+        warnings: [Phrase],
         in context: PlanningContext
     ) throws(Status) -> PlannedAnswer {
         try write.check(in: context)
@@ -150,7 +151,7 @@ extension ChangesFeature {
             in: self.addingSignals(to: context)
         )
         planned.response.previews = previews
-        planned.response.warnings += queryWarnings.map(\.english)
+        planned.response.warnings += warnings.map(\.english)
         return planned
     }
 

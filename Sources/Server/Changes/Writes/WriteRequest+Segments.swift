@@ -20,14 +20,18 @@ extension WriteRequest {
         }
     }
 
-    /// Warns that its IDs are only added, because it is an edited read that lacks those of a long list.
+    /// Warns that it removes no ID, because it is a read that lacks those of a long list.
     func warnings(aboutUnreadIDsIn store: FlagStore) -> [Phrase] {
-        guard case .putSegment(let place, let segment) = self.command, segment.namesParts,
-            !segment.included.isEmpty, case let lookup = { store.segment(place, $0) },
-            let whole = try? segment.editing(lookup(segment.key)?.definition.parts(lookup) ?? []),
-            case let kept = whole.included.count - segment.included.count, kept > 0
-        else { return [] }
-        return [.unreadIDsStay(segment.key, kept)]
+        guard case .putSegment(let place, let segment) = self.command, segment.namesParts else {
+            return []
+        }
+        let lookup = { store.segment(place, $0) }
+        let parts = lookup(segment.key)?.definition.parts(lookup) ?? []
+        let kept =
+            segment.included.isEmpty
+            ? parts.reduce(0) { $0 + $1.definition.included.count }
+            : ((try? segment.editing(parts))?.included.count ?? 0) - segment.included.count
+        return kept > 0 ? [.unreadIDsStay(segment.key, kept)] : []
     }
 
     /// The writes that store its list; `nil` if it does that alone.
