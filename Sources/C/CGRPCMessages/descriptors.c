@@ -8779,7 +8779,7 @@ static const cgrpc_file files[] = {
         "bandera.flags.v1.ChangeTally "
         "bandera.flags.v1.ChangeConflict ",
         "\012"
-        "!bandera/flags/v1/changesets.proto\022\020bandera.flags.v1\042\374\010\012"
+        "!bandera/flags/v1/changesets.proto\022\020bandera.flags.v1\042\330\011\012"
         "\011ChangeSet\022\020\012"
         "\002id\030\001 \001(\004B\000R\002id\022\042\012"
         "\014organization\030\002 \001(\011R\014organization\0226\012"
@@ -8817,7 +8817,10 @@ static const cgrpc_file files[] = {
         "listCounts\022\034\012"
         "\010segments\030\034 \003(\011B\000R\010segments\022\033\012"
         "\010first_id\030\035 \001(\004B\000R\007firstId\022<\012"
-        "\011id_counts\030\036 \003(\0132\035.bandera.flags.v1.ChangeTallyB\000R\010idCounts:\000B\013\012"
+        "\011id_counts\030\036 \003(\0132\035.bandera.flags.v1.ChangeTallyB\000R\010idCounts\022%\012"
+        "\015"
+        "confirmed_ids\030\037 \003(\011B\000R\014confirmedIds\0223\012"
+        "\024confirmed_exclusions\030  \003(\011B\000R\023confirmedExclusions:\000B\013\012"
         "\011scheduledB\012"
         "\012"
         "\010finished\042Y\012"
@@ -8849,7 +8852,7 @@ static const cgrpc_file files[] = {
         "\030CHANGE_SET_STATE_APPLIED\020\004\022\036\012"
         "\032CHANGE_SET_STATE_CANCELLED\020\005\022\033\012"
         "\027CHANGE_SET_STATE_FAILED\020\006\032\000Bh\012"
-        "\020bandera.flags.v1B\017ChangeSetsProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\364 \012"
+        "\020bandera.flags.v1B\017ChangeSetsProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\235\042\012"
         "a\012"
         "\001\014\022\003\000\000\000\032W Change sets: changes of one organization that take effect together, at once or later.\012"
         "\012"
@@ -8970,6 +8973,12 @@ static const cgrpc_file files[] = {
         "p\012"
         "\004\004\000\002\035\022\003\000\000\000\032c In a list of sets, the number of IDs that a waiting edit of a segment adds, removes and excludes.\012"
         "\012"
+        "~\012"
+        "\004\004\000\002\036\022\003\000\000\000\032q For an applied edit of a segment: the IDs that it found added or removed already, unless they are more than 64.\012"
+        "\012"
+        "'\012"
+        "\004\004\000\002\037\022\003\000\000\000\032\032 The same for exclusions.\012"
+        "\012"
         "3\012"
         "\002\004\001\022\003\000\000\000\032( An approval of a scheduled change set.\012"
         "\012"
@@ -9026,7 +9035,7 @@ static const cgrpc_file files[] = {
         "K\012"
         "\004\004\003\002\010\022\003\000\000\000\032> The first ID of a segment for which the two do the opposite.\012"
         "b\006proto3",
-        6216,
+        6477,
     },
     {
         "bandera/client/v1/changes.proto",

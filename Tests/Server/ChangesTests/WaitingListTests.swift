@@ -8,9 +8,9 @@ import VirtualCluster
 
 /// A proposed or scheduled edit of a list runs on the list as it is by then.
 struct WaitingListTests {
-    private let admin: User
-    private let author: User
-    private let reviewer: User
+    let admin: User
+    let author: User
+    let reviewer: User
 
     init() throws {
         self.admin = try Acme.start()
@@ -20,13 +20,13 @@ struct WaitingListTests {
         try self.admin.run("segment add beta a b")
     }
 
-    private func fill(_ count: Int) throws {
+    func fill(_ count: Int) throws {
         let ids = (0..<count).map { "x\($0)" }.joined(separator: "\n")
         try self.admin.command("segment add beta -f -", input: ids)
     }
 
     /// The IDs without those of `fill`.
-    private func members(after hours: Int = 0) throws -> [String] {
+    func members(after hours: Int = 0) throws -> [String] {
         for _ in 0..<hours { self.admin.cluster.skip(.seconds(3_601)) }
         return try self.admin.run("segment get beta")["included"].array.map(\.string)
             .filter { $0.first != "x" }.sorted()

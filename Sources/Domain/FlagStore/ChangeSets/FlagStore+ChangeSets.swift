@@ -161,7 +161,7 @@ extension FlagStore {
         as author: CommandStamp,
         isApproved: Bool
     ) throws(Refusal) -> [Effect] {
-        let stored = try self.resolved(stored)
+        let stored = try self.resolved(self.confirming(stored))
         var (set, first) = (stored.set, author)
         guard set.count - 1 <= author.reserved else {
             throw Refusal(

@@ -2083,6 +2083,11 @@ package struct ChangeSet: Hashable, Sendable {
     /// In a list of sets, the number of IDs that a waiting edit of a segment adds, removes and
     /// excludes.
     package var idCounts: [ChangeTally]
+    /// For an applied edit of a segment: the IDs that it found added or removed already, unless
+    /// they are more than 64.
+    package var confirmedIDs: [String]
+    /// The same for exclusions.
+    package var confirmedExclusions: [String]
 
     package init(
         id: Revision,
@@ -2114,7 +2119,9 @@ package struct ChangeSet: Hashable, Sendable {
         listCounts: [ChangeTally] = [],
         segments: [String] = [],
         firstID: Revision = .zero,
-        idCounts: [ChangeTally] = []
+        idCounts: [ChangeTally] = [],
+        confirmedIDs: [String] = [],
+        confirmedExclusions: [String] = []
     ) {
         self.id = id
         self.organization = organization
@@ -2146,6 +2153,8 @@ package struct ChangeSet: Hashable, Sendable {
         self.segments = segments
         self.firstID = firstID
         self.idCounts = idCounts
+        self.confirmedIDs = confirmedIDs
+        self.confirmedExclusions = confirmedExclusions
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -2164,13 +2173,15 @@ package struct ChangeSet: Hashable, Sendable {
             && lhs.firstCreatedAt == rhs.firstCreatedAt && lhs.isMergeable == rhs.isMergeable
             && lhs.listCounts == rhs.listCounts && lhs.segments.isSame(as: rhs.segments)
             && lhs.firstID == rhs.firstID && lhs.idCounts == rhs.idCounts
+            && lhs.confirmedIDs.isSame(as: rhs.confirmedIDs)
+            && lhs.confirmedExclusions.isSame(as: rhs.confirmedExclusions)
     }
 }
 
 extension ChangeSet: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 30 + self.organization.packedBytesMax + self.source.packedBytesMax
+        fieldBytesMax * 32 + self.organization.packedBytesMax + self.source.packedBytesMax
             + self.reason.packedBytesMax + self.author.packedBytesMax
             + self.authorToken.packedBytesMax + self.environments.packedBytesMax
             + self.flags.packedBytesMax + self.counts.packedBytesMax + self.conflict.packedBytesMax
@@ -2178,6 +2189,7 @@ extension ChangeSet: Packed {
             + self.home.packedBytesMax + self.approvals.packedBytesMax
             + self.sourceName.packedBytesMax + self.listCounts.packedBytesMax
             + self.segments.packedBytesMax + self.idCounts.packedBytesMax
+            + self.confirmedIDs.packedBytesMax + self.confirmedExclusions.packedBytesMax
     }
 }
 
@@ -2187,14 +2199,15 @@ extension ChangeSet: Documented {
         "at", "environments", "flags", "counts", "bytes", "conflict", "problem", "first_revision",
         "finished_at", "finished_by", "revision", "undoes", "home", "approved", "approvals",
         "source_name", "first_created_at", "mergeable", "list_counts", "segments", "first_id",
-        "id_counts",
+        "id_counts", "confirmed_ids", "confirmed_exclusions",
     ]
 
     /// An object of `id`, `organization`, `state`, `source`, `reason`, `author`,
     /// `author_token`, `created_at`, `at`, `environments`, `flags`, `counts`, `bytes`,
     /// `conflict`, `problem`, `first_revision`, `finished_at`, `finished_by`, `revision`,
     /// `undoes`, `home`, `approved`, `approvals`, `source_name`, `first_created_at`,
-    /// `mergeable`, `list_counts`, `segments`, `first_id`, `id_counts`.
+    /// `mergeable`, `list_counts`, `segments`, `first_id`, `id_counts`, `confirmed_ids`,
+    /// `confirmed_exclusions`.
     package var document: Value {
         .document([
             "id": .whole(self.id.rawValue), "organization": .string(self.organization),
@@ -2212,7 +2225,8 @@ extension ChangeSet: Documented {
             "first_created_at": .moment(self.firstCreatedAt),
             "mergeable": .ifTrue(self.isMergeable), "list_counts": .documents(self.listCounts),
             "segments": .texts(self.segments), "first_id": .revision(self.firstID),
-            "id_counts": .documents(self.idCounts),
+            "id_counts": .documents(self.idCounts), "confirmed_ids": .texts(self.confirmedIDs),
+            "confirmed_exclusions": .texts(self.confirmedExclusions),
         ])
     }
 
@@ -2253,7 +2267,9 @@ extension ChangeSet: Documented {
             listCounts: try reader.items("list_counts"),
             segments: try reader.texts("segments"),
             firstID: try reader.revision("first_id"),
-            idCounts: try reader.items("id_counts")
+            idCounts: try reader.items("id_counts"),
+            confirmedIDs: try reader.texts("confirmed_ids"),
+            confirmedExclusions: try reader.texts("confirmed_exclusions")
         )
     }
 }

@@ -54,6 +54,10 @@ extension ChangeSet: WireStruct {
         message.first_id = self.firstID.rawValue
         message.n_id_counts = self.idCounts.count
         message.id_counts = arena.messages(self.idCounts)
+        message.n_confirmed_ids = self.confirmedIDs.count
+        message.confirmed_ids = arena.strings(self.confirmedIDs)
+        message.n_confirmed_exclusions = self.confirmedExclusions.count
+        message.confirmed_exclusions = arena.strings(self.confirmedExclusions)
     }
 
     package init(_ message: UnsafePointer<Bandera__Flags__V1__ChangeSet>) throws(WireError) {
@@ -111,6 +115,18 @@ extension ChangeSet: WireStruct {
                 raw.id_counts,
                 max: ListMax.changeTally,
                 "id counts"
+            ),
+            confirmedIDs: try readIdentifiers(
+                raw.n_confirmed_ids,
+                raw.confirmed_ids,
+                max: 64,
+                "confirmed ids"
+            ),
+            confirmedExclusions: try readIdentifiers(
+                raw.n_confirmed_exclusions,
+                raw.confirmed_exclusions,
+                max: 64,
+                "confirmed exclusions"
             )
         )
     }

@@ -65,9 +65,12 @@ extension EditSegmentRequest: ChangeSetRequest {
             throw .invalid(error.phrase)
         }
         if context.store.cluster.format >= FormatLevel.fifth {
-            let stored =
-                self.terms.at.isEmpty
-                ? made : self.schedule(of: ids, as: made, for: segment, present)
+            // An imported list can be older than the end of somebody's access, so it decides only its new IDs.
+            let isDecision = made.count > 0 && !(self.adds && self.isImport)
+            let hasFewOthers = ids.count - made.count <= ChangeSetLimits.confirmedIDsMax
+            let restates =
+                !self.terms.at.isEmpty || isDecision && (self.terms.isProposal || hasFewOthers)
+            let stored = restates ? self.restating(ids, as: made, for: segment, present) : made
             draft.writes = []
             if stored.count > 0 || known == nil {
                 draft.patch = stored.parts(basedOn: self.terms.basedOn)
@@ -96,6 +99,9 @@ extension EditSegmentRequest: ChangeSetRequest {
             context.store.isBlocklist(self.key, in: place)
         {
             draft.warnings.append(.blocksEnd(self.key, ids))
+        }
+        if !self.adds, let others = segment.members(inOtherCaseThan: ids).names {
+            draft.warnings.append(.otherLetterCase(self.key, others))
         }
         draft.warnings += list?.warnings ?? []
         draft.reminders = try self.reminders(about: seen, besides: made, in: present)
@@ -132,9 +138,9 @@ extension EditSegmentRequest: ChangeSetRequest {
         return patch
     }
 
-    /// The patch that has the result of `made` also without the earlier schedules.
-    private func schedule(
-        of ids: [String],
+    /// The patch that has the result of `made` also without the earlier schedules, and after the other sets that wait.
+    private func restating(
+        _ ids: [String],
         as made: SegmentPatch,
         for segment: SegmentDefinition,
         _ present: PlanningContext
@@ -154,8 +160,13 @@ extension EditSegmentRequest: ChangeSetRequest {
         }
         // The end of an access can be scheduled before its start, and so can its return before its end.
         if self.isRemoval { patch.removed = ids } else { patch.added = ids }
+        let list = ChangedObject(.segment, self.key, in: made.environment.environment)
+        let proposed = present.waitingSets(of: self.organization, after: nil)[1]
+            .filter { $0.parts.first?.object == list }.compactMap { SegmentPatch($0.parts) }
+        let leaving = IDSet(made.added + proposed.flatMap(\.removed))
         patch.awaited =
-            made.added.filter(members.contains) + patch.removed.filter { !members.contains($0) }
+            patch.added.filter { members.contains($0) && leaving.contains($0) }
+            + patch.removed.filter { !members.contains($0) }
         return patch
     }
 
@@ -288,6 +299,19 @@ extension EditSegmentRequest: ChangeSetRequest {
             self.excludes ? (.excludesNow, .willExclude) : (.listsNow, .willList)
         let size: Phrase = count == 1 ? .oneID : .someIDs(count)
         return (self.terms.isLater ? later : now)(name, size, edit)
+    }
+}
+
+extension SegmentDefinition {
+    /// The members that differ only in letter case from those of some IDs that are none.
+    fileprivate func members(inOtherCaseThan ids: [String]) -> Set<Value> {
+        let members = IDSet(self.included)
+        let missing = IDSet(ids.lazy.filter { !members.contains($0) }.map { $0.lowercased() })
+        guard !missing.isEmpty else { return [] }
+        let ended = IDSet(ids + self.excluded)
+        return IDSet(
+            self.included.filter { missing.contains($0.lowercased()) && !ended.contains($0) }
+        ).values
     }
 }
 

@@ -60,6 +60,25 @@ extension PlanningContext {
         }
     }
 
+    /// Names the later sets that were to do the opposite of a proposal, and have run before its approval.
+    func warnings(aboutLate patch: SegmentPatch, of set: ChangeSet) -> [Phrase] {
+        let lookup = { self.store.segment(patch.environment, $0) }
+        let later = self.store.confirmations(of: patch.key, in: patch.environment).filter {
+            $0.id > set.id
+        }
+        guard set.at == nil, !later.isEmpty, let list = lookup(patch.key)?.definition.joined(lookup)
+        else { return [] }
+        let members = IDSet(list.included)
+        let edited = IDSet(
+            patch.added.filter { !members.contains($0) } + patch.removed.filter(members.contains)
+        )
+        return later.compactMap { other in
+            let ids = other.confirmedIDs.filter(edited.contains)
+            return ids.isEmpty
+                ? nil : .comesTooLate(other.id, ids.shortList { TextRules.abridged($0) })
+        }
+    }
+
     /// Names the schedules that a patch passes on its way to another time, if they do the opposite.
     func warnings(
         aboutMoving patch: SegmentPatch,

@@ -113,8 +113,10 @@ struct Undoing {
         )
         guard merge.overlap != .conflict else { return false }
         var wanted = try self.followingSource(merge.merged, of: present.definition, change)
-        if present.revision > change.revisions.upperBound {
-            try self.keepLaterEdits(of: present.definition, in: &wanted, change)
+        let confirmations = self.context.store.confirmations(of: present.key, in: environment)
+            .filter { $0.revision > change.revisions.upperBound }
+        if present.revision > change.revisions.upperBound || !confirmations.isEmpty {
+            try self.keepLaterEdits(of: present.definition, in: &wanted, change, confirmations)
         }
         guard wanted != present.definition else { return true }
         self.stages[.restoreObjects, default: []].append(
@@ -127,17 +129,23 @@ struct Undoing {
     private mutating func keepLaterEdits(
         of present: SegmentDefinition,
         in wanted: inout SegmentDefinition,
-        _ change: PastChange
+        _ change: PastChange,
+        _ confirmations: [ChangeSet]
     ) throws(Status) {
         let lists = [
-            (ObjectFields.included, \SegmentDefinition.included),
-            (ObjectFields.excluded, \SegmentDefinition.excluded),
+            (
+                ObjectFields.included, \SegmentDefinition.included,
+                confirmations.flatMap(\.confirmedIDs)
+            ),
+            (
+                ObjectFields.excluded, \SegmentDefinition.excluded,
+                confirmations.flatMap(\.confirmedExclusions)
+            ),
         ]
-        for (name, list) in lists {
+        for (name, list, confirmed) in lists {
             let (old, new) = (present[keyPath: list], wanted[keyPath: list])
-            var (open, kept) = (
-                IDSet(old).values.symmetricDifference(IDSet(new).values), Set<Value>()
-            )
+            var open = IDSet(old).values.symmetricDifference(IDSet(new).values)
+            var kept = open.intersection(IDSet(confirmed).values)
             guard !open.isEmpty else { continue }
             try Status.reading { () throws(LedgerError) in
                 try self.ledger.visitChanges(

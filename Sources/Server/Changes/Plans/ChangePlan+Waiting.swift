@@ -36,7 +36,10 @@ extension ChangePlan {
         do { due = try self.before.resolved(due) } catch {
             (due, self.problem) = ([], error.phrase)
         }
-        if stored.isSegmentPatch { self.patch = parts }
+        if let patch = SegmentPatch(stored.parts) {
+            self.patch = parts
+            self.warn(context.warnings(aboutLate: patch, of: set))
+        }
         let start = self
         let author = self.author(under: Mandate(of: set), in: context)
         var run = self.run(

@@ -98,6 +98,16 @@ extension Phrase {
         en: "{0}; to keep your edit, schedule it for the same time too (--at {1})",
         es: "{0}; para conservar tu cambio, prográmalo también para la misma hora (--at {1})"
     )
+    static let comesTooLate = Phrase(
+        en:
+            "change set {0} was to take this back for {1}, and has run already: this change would last",
+        es:
+            "el conjunto de cambios {0} iba a revertir esto para {1}, y ya se ejecutó: este cambio sería permanente"
+    )
+    static let otherLetterCase = Phrase(
+        en: "segment {0} still has {1}: IDs that differ in letter case are different IDs",
+        es: "el segmento {0} aún tiene a {1}: los ID que difieren en mayúsculas son ID distintos"
+    )
     static let nowRunsAfter = Phrase(
         en: "this now runs after change set {0}, which does the opposite for {1}: move that too",
         es:
