@@ -339,4 +339,21 @@ struct BypassedStopsTests {
         try self.send("apply --prune \(options)", ["blocked": ["bob"]], Self.off(for: "blocked"))
         #expect(try self.served("ana", "eva") == [false, true])
     }
+
+    @Test(arguments: ["", "--at 1h"]) func aScheduledBlockMarksTheProposalThatWouldPassIt(
+        time: String
+    ) throws {
+        let file = { (testers: String) in
+            """
+            segments: [{key: fraud, included: [z]}]
+            flags: [{key: shop, enabled: true, status: active, targets: [{variation: 'on', values: [\(testers)]}],
+                     rules: ['stop: segment fraud -> off']}]
+            """
+        }
+        try self.admin.command("apply -f -", input: file("bob"))
+        try self.admin.command("apply -f - --propose \(time)", input: file("bob, ana"))
+        #expect(
+            try self.admin.command("segment add fraud ana --at 2h").error.contains("this stops")
+        )
+    }
 }

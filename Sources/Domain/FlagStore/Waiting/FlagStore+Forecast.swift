@@ -233,6 +233,9 @@ extension FlagStore {
                 }
                 _ = try future.stamp(under: mandate, stamp)
                 guard budget >= 0 else { continue }
+                if stored.set.state == .proposed, let present = self.changeSets[organization, id] {
+                    try self.checkScheduledIDs(against: present)
+                }
                 let effects = try future.runSchedule(stored, stamp)
                 _ = future.followWaitingChanges(of: organization, after: effects, stamp)
             } catch {
