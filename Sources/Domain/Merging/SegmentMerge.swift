@@ -27,9 +27,13 @@ package struct SegmentMerge {
         let (included, excluded) = (lists[0].edits, lists[1].edits)
         let own = included.mine.union(excluded.mine)
         let other = included.theirs.union(excluded.theirs)
+        lazy var members = Set(lists[0].merged.map { Array($0.utf8) })
+        lazy var stopped = Set(lists[1].merged.map { Array($0.utf8) })
         for id in own.intersection(other) {
             let made = [(included.mine, excluded.mine), (included.theirs, excluded.theirs)]
                 .map { [$0.contains(id), $1.contains(id)] }
+            // Its removal and its exclusion agree.
+            if made[0] != made[1], !members.contains(id), stopped.contains(id) { continue }
             self.note(EditOverlap(made[0], made[1]))
         }
         // A rule has no ID, so two versions of one look like its removal by both.

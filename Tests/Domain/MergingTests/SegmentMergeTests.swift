@@ -20,12 +20,20 @@ struct SegmentMergeTests {
         for _ in 0..<500 {
             let base = Self.ids.map { _ in random.next(in: 0...2) }
             let (mine, theirs) = (base.edited(&random), base.edited(&random))
-            let shared = base.indices.filter { mine[$0] != base[$0] && theirs[$0] != base[$0] }
+            // The removal of a member and its exclusion agree, and leave it excluded.
+            let agreed = base.indices.filter {
+                base[$0] == 1 && Set([mine[$0], theirs[$0]]) == [0, 2]
+            }
+            let shared = base.indices.filter {
+                mine[$0] != base[$0] && theirs[$0] != base[$0] && !agreed.contains($0)
+            }
             let overlap: EditOverlap =
                 shared.isEmpty
                 ? .none : shared.allSatisfy { mine[$0] == theirs[$0] } ? .repetition : .conflict
             let expected = Self.segment(
-                base.indices.map { mine[$0] == base[$0] ? theirs[$0] : mine[$0] }
+                base.indices.map {
+                    agreed.contains($0) ? 2 : mine[$0] == base[$0] ? theirs[$0] : mine[$0]
+                }
             )
             seen.insert(overlap)
             for (first, second) in [(mine, theirs), (theirs, mine)] {
