@@ -62,8 +62,8 @@ extension MutantTable {
             "A file ends the exception of a user or a company.",
             .init(
                 "Changes/StopSearch.swift",
-                "if self.mustStay(row), isChosen || !stop.isState {",
-                "if self.mustStay(row), isChosen || !stop.isState, !Mutation.is(.filesEndExceptions) || stop.isState {"
+                "if self.mustStay(row), stop.isState ? isChosen : editsLists {",
+                "if self.mustStay(row), stop.isState ? isChosen : editsLists, !Mutation.is(.filesEndExceptions) || stop.isState {"
             )
         ).found(by: .staysOff),
         Mutant(

@@ -1,3 +1,4 @@
+internal import BanderaReleases
 internal import FlagStore
 internal import Flags
 
@@ -6,6 +7,9 @@ extension Turn {
     func checkLists() {
         self.checkReversedIDs()
         let calls = self.ran.isEmpty ? [self.done].compactMap(\.self) : self.ran.map(\.request.call)
+        if calls.count == 1, calls[0].isLaunch, self.advanced.isEmpty {
+            self.checkListedIDs(of: calls[0])
+        }
         guard calls.count == 1, let call = calls.first,
             [.addToSegment, .removeFromSegment, .excludeFromSegment].contains(call.operation)
         else { return }
@@ -18,6 +22,35 @@ extension Turn {
         let expected = self.ran.first?.request.listed ?? named
         let missed = expected.filter { after.contains($0) != isAdded }
         self.expect(missed.isEmpty, .list, "\(call.name) left \(missed.prefix(5)) as they were")
+    }
+
+    /// A file removes no member and no tester that it lists, whatever waited before or after it.
+    private func checkListedIDs(of call: Call) {
+        let id = FlagID.all[0]
+        for segment in call.body["segments"].items {
+            let lists = [self.before, self.after].map {
+                Set($0.segment(segment["key"].text, in: id.name)?.included ?? [])
+            }
+            let lost = lists[0].subtracting(lists[1]).intersection(
+                segment["included"].items.map(\.text)
+            )
+            self.expect(
+                lost.isEmpty,
+                .list,
+                "a file removed its own \(lost.sorted()) from \(segment["key"].text)"
+            )
+        }
+        let testers = [self.before, self.after].map {
+            Set(
+                $0.flag(id)?.withListsInPlace().targeting.targets.filter { $0.variation == "on" }
+                    .flatMap(\.values) ?? []
+            )
+        }
+        let listed = call.body["flags"].items.flatMap(\.["targets"].items).flatMap(
+            \.["values"].items
+        )
+        let lost = testers[0].subtracting(testers[1]).intersection(listed.map(\.text))
+        self.expect(lost.isEmpty, .list, "a file removed its own testers \(lost.sorted())")
     }
 
     /// The IDs for which the turn has done the opposite of an edit of a list.

@@ -152,6 +152,8 @@ struct Journal {
         where call.hasSource && set.id > turn.before.store.applied && set.id != id {
             guard let at = set.at else { continue }
             var rest = call
+            // It has the edits of an older commit.
+            if call.isLaunch { rest.body = .null }
             rest.query.removeAll { $0 == "proposal" || $0.hasPrefix("at=") }
             rest.query += ["at=\(at.rfc3339)"] + (set.isReviewed ? ["proposal"] : [])
             self.waiting[set.id] = Request(step: turn.step, call: rest)

@@ -15,6 +15,9 @@ struct LaunchFile {
     var blocked: Value = ["u7"]
     var beta: Value = ["u3"]
 
+    /// Whether the team does little else, so that one incident meets many commits.
+    var isMainWork: Bool { self.share > 50 }
+
     private static func rule(_ id: String, for segment: String, serving variation: String) -> Value
     {
         [
@@ -72,7 +75,7 @@ extension Team {
         let call = self.launch.application(ownsBeta: !self.hasLongList)
         if self.chance(40) { self.queue.append(self.incident()) }
         if self.chance(20) { self.queue.append(call) }
-        return call
+        return self.chance(20) ? call.adding("at=\(self.pick([1, 2, 3, 5]))h") : call
     }
 
     /// Takes `pay` from some users, now or later.

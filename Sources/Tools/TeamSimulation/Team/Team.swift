@@ -42,7 +42,10 @@ final class Team {
             favored,
             count: self.operations.count / max(1, favored.count)
         ).joined()
-        self.launch.share = self.pick([0, 30, 80])
+        self.launch.share = self.pick([0, 0, 30, 90])
+        if self.launch.isMainWork {
+            self.operations += repeatElement(.applyFile, count: self.operations.count / 2)
+        }
         self.launch.hasSource = self.chance(60)
         self.queue = self.founding()
     }
@@ -72,7 +75,7 @@ final class Team {
             guard var call = self.call(operation) else { continue }
             call.token = self.caller(of: call)
             // Access that ends right after its use shows what the caller has left behind.
-            if self.chance(call.isApproval || call.name == "approve" ? 8 : 1) {
+            if self.chance(call.isApproval || ["approve", "release"].contains(call.name) ? 8 : 1) {
                 self.queue.append(
                     Call(.revokeToken, "DELETE", "\(Self.organizationPath)/tokens/\(call.token)")
                 )
@@ -82,7 +85,9 @@ final class Team {
                 !call.path.contains("staging")
                 && self.world.present.store.approvals(of: FlagID.all[0].environment) > 0
             if self.chance(isGuarded ? 60 : 10) { call.query.append("proposal") }
-            if self.chance(15) { call.query.append("at=\(self.pick([1, 3, 48]))h") }
+            if self.chance(15), !call.isScheduled {
+                call.query.append("at=\(self.pick([1, 3, 48]))h")
+            }
             return .call(call)
         }
     }
@@ -149,7 +154,7 @@ final class Team {
                 .updateEnvironment,
                 "PATCH",
                 FlagID.all[0].environmentPath,
-                ["approvals": self.pick([0, 1, 1])]
+                ["approvals": self.pick(self.launch.isMainWork ? [0, 0, 1] : [0, 1, 1])]
             )
         ]
     }
