@@ -221,4 +221,13 @@ struct IncidentCommitTests {
         try self.commit(Self.testers("qa2"))
         #expect(try self.values("qa1", "qa2", "eva") == [false, true, true])
     }
+
+    @Test func anotherOffVariationTurnsNoTesterOff() throws {
+        let file =
+            "flags: [{key: shop, enabled: true, status: active, targets: [{variation: 'on', values: [ana]}]}]"
+        try self.admin.command("apply -f -", input: file)
+        try self.admin.send("PATCH", "\(Acme.production)/flags/shop", ["off_variation": "on"])
+        try self.admin.command("apply -f -", input: file)
+        #expect(try self.admin.run("evaluate shop --user ana")["value"] == true)
+    }
 }

@@ -4,13 +4,17 @@ import VirtualCluster
 
 /// Files without a source leave the elements that earlier files have scheduled to that schedule.
 struct ScheduledFileTests {
+    /// Begins the fields of files that also own the rollout.
+    private static let owned = "owner: git, "
     private let admin: User
 
     init() throws { self.admin = try Acme.start() }
 
     @discardableResult
     private func apply(_ fields: String, _ options: String = "") throws -> JSON {
-        let file = "ignore: [state]\nflags: [{key: pay, enabled: true, status: active, \(fields)}]"
+        let ignored = fields.hasPrefix(Self.owned) ? "" : "state"
+        let file =
+            "ignore: [\(ignored)]\nflags: [{key: pay, enabled: true, status: active, \(fields)}]"
         return try self.admin.command("apply -f - \(options) -o json", input: file).json
     }
 
@@ -111,8 +115,8 @@ struct ScheduledFileTests {
 
     @Test(arguments: ["", "--source git"], ["off", "on"])
     func aDecisionAboutOneTesterStopsNoLaunch(options: String, decision: String) throws {
-        let launch = "rollout_percentage: 100, \(self.testers("ana, eva"))"
-        try self.apply("rollout_percentage: 0, \(self.testers("ana, bob"))", options)
+        let launch = "\(Self.owned)rollout_percentage: 100, \(self.testers("ana, eva"))"
+        try self.apply("\(Self.owned)rollout_percentage: 0, \(self.testers("ana, bob"))", options)
         let id = try self.apply(launch, "\(options) --at 1h")["change_set"]
         let warnings = try self.admin.command("flag \(decision) pay --user eva").error
         #expect(!warnings.contains("stops"))
@@ -135,8 +139,8 @@ struct ScheduledFileTests {
     }
 
     @Test func filesNameTheTimeOfTheirStoppedSchedule() throws {
-        try self.apply("rollout_percentage: 0")
-        let id = try self.apply("rollout_percentage: 100", "--at 1h")["change_set"]
+        try self.apply("\(Self.owned)rollout_percentage: 0")
+        let id = try self.apply("\(Self.owned)rollout_percentage: 100", "--at 1h")["change_set"]
         try self.admin.run("flag rollout pay 10")
         self.admin.cluster.skip(.seconds(5))
         let file = "flags: [{key: pay, enabled: true, status: active, rollout_percentage: 100}]"
@@ -151,4 +155,73 @@ struct ScheduledFileTests {
         for _ in 1...3 { self.admin.cluster.skip(.seconds(3_601)) }
         #expect(try self.served("ana", "eva") == [false, true])
     }
+
+    @Test func aCommitBetweenTwoSchedulesKeepsTheFirst() throws {
+        for (ids, options) in [
+            ("a", ""), ("a, b", "--at 1h"), ("a, b, d", "--at 3h"), ("a, b, d, c", "--at 2h"),
+        ] {
+            let file = """
+                segments: [{key: beta, included: [\(ids)]}]
+                flags: [{key: pay, enabled: true, status: active, \(self.testers(ids))}]
+                """
+            let warnings = try self.admin.command("apply -f - \(options)", input: file).error
+            #expect(!warnings.contains("to withdraw it"))
+        }
+        for members in [["a", "b"], ["a", "b", "c"], ["a", "b", "c", "d"]] {
+            self.admin.cluster.skip(.seconds(3_601))
+            #expect(
+                try self.admin.run("segment get beta")["included"].array.map(\.string).sorted()
+                    == members
+            )
+            #expect(
+                try self.served("a", "b", "c", "d") == ["a", "b", "c", "d"].map(members.contains)
+            )
+        }
+    }
+
+    @Test func aCorrectionOfAScheduledCreationIsNamedUntilItIsScheduled() throws {
+        func warnings(_ enabled: Bool, _ options: String = "") throws -> String {
+            let file =
+                "flags: [{key: pay, enabled: \(enabled), status: active, rollout_percentage: 100}]"
+            return try self.admin.command("apply -f - \(options)", input: file).error
+        }
+        _ = try warnings(true, "--at 1h")
+        #expect(try !warnings(true).contains("other values"))
+        let advice = try #require(
+            try warnings(false).firstMatch(of: /with (--at \S+): bandera (.+)/)
+        )
+        try self.admin.run(String(advice.2))
+        _ = try warnings(false, String(advice.1))
+        #expect(try !warnings(false).contains("other values"))
+        self.admin.cluster.skip(.seconds(3_601))
+        #expect(try self.served("ana") == [false])
+    }
+
+    @Test func theSameFilesWithAnotherTimeScheduleACancelledLaunchAgain() throws {
+        try self.apply("rollout_percentage: 0, \(self.testers("ana"))", "--source git")
+        let launch = "rollout_percentage: 0, \(self.testers("ana, bob"))"
+        let id = try self.apply(launch, "--source git --at 1h")["change_set"]
+        try self.admin.run("flag off pay --company hooli")
+        let drift = try self.apply(launch, "--source git")["drift"].single()
+        #expect(drift["cause"] == "scheduled")
+        try self.admin.run("schedule cancel \(id)")
+        try self.apply(launch, "--source git")
+        try self.apply(launch, "--source git --at 2h")
+        #expect(try self.served("bob") == [false])
+        self.admin.cluster.skip(.seconds(7_201))
+        #expect(try self.served("bob", "bob --company hooli") == [true, false])
+    }
+
+    @Test func filesNameTheUndoThatTheyCanReverse() throws {
+        try self.apply(self.testers("ana"))
+        try self.admin.run("undo \(try self.apply(self.testers("ana, bob"))["change_set"]) --yes")
+        let file =
+            "flags: [{key: pay, enabled: true, status: active, \(self.testers("ana, bob, eva"))}]"
+        #expect(
+            try self.admin.command("apply -f -", input: file).error.contains(
+                "can reverse the rollback or undo"
+            )
+        )
+    }
+
 }

@@ -209,4 +209,15 @@ struct SourceAudienceTests {
         try self.commit("A, B")
         #expect(try self.served("A", "B", "C") == [40, 40, 0])
     }
+
+    @Test func aFlagThatReturnsNamesTheAudienceThatItKeepsAmongGroups() throws {
+        try self.commit("A")
+        try self.run("rollout pay 50", "on pay 20% --plan B")
+        try self.admin.command("apply -f - --source git --prune --yes", input: "flags: []")
+        let file =
+            "ignore: [state]\nflags: [{key: pay, enabled: true, status: active, rollout_percentage: 100}]"
+        let warnings = try self.admin.command("apply -f - --source git", input: file).error
+        #expect(warnings.contains("one of several groups"))
+        #expect(try self.served("C") == [0])
+    }
 }

@@ -115,6 +115,7 @@ extension FlagStore {
                 // These have planned on the results of the earlier set.
                 if mine >= theirs,
                     [ChangeSet.switchSource, ChangeSet.listSource].contains(source)
+                        || source == ChangeSet.fileSource && mine > theirs
                 {
                     return nil
                 }

@@ -43,6 +43,13 @@ struct AwaitedIDs: Sendable {
         }
     }
 
+    /// Whether a schedule adds one of some IDs to a segment.
+    func adds(_ ids: [String], to segment: ChangedObject, in set: Revision) -> Bool {
+        (self.edits[segment] ?? []).contains {
+            $0.set == set && $0.list == .included && ids.contains(where: $0.joining.contains)
+        }
+    }
+
     /// Forgets some segments.
     mutating func remove(_ objects: Set<ChangedObject>) {
         self.edits = self.edits.filter { !objects.contains($0.key) }

@@ -31,6 +31,27 @@ struct FieldSearch {
     var causes: [String: DriftCause] = [:]
     /// The rows of an undo so far, as one: each alone can only move a list to another field.
     var undo: ObjectRow?
+    /// The schedule that creates the object, and the fields that it will not give the file's value.
+    var creation: (set: ChangeSet, fields: Set<String>)?
+
+    /// The fields that decide who gets a flag or is in a segment.
+    private static let served = Set(
+        FlagMerge.recipientFields.union([.enabled, .status, .start, .end]).inOrder.filter {
+            $0 != .overrides
+        }.map(\.rawValue)
+            + [ObjectFields.included, ObjectFields.excluded]
+    )
+
+    /// What the file can fail to say about its fields, because no source has a record of them.
+    var doubt: Protection.Doubt? {
+        if let creation, !creation.fields.isEmpty, let at = creation.set.at {
+            return .created(by: creation.set.id, at: at, fields: creation.fields.sorted())
+        }
+        let written = self.takenBack.filter {
+            self.causes[$0.key] == nil && ObjectFields.isList($0.key)
+        }
+        return written.values.max().map { .takenBack($0, fields: written.keys.sorted()) }
+    }
 
     var isOpen: Bool {
         !self.open.isEmpty || self.stops?.isOpen == true
@@ -40,7 +61,6 @@ struct FieldSearch {
     mutating func begin(at flag: Flag) {
         let form = FileForm(of: self.wanted)
         self.history = (flag.document.fields, form)
-        self.scheduled = ScheduledElements(of: flag)
         guard self.open.contains(Self.rules) else { return }
         if flag.hasGroupRules { self.storedInRules = ObjectFields.audienceNames }
         if flag.hasMovedLists {
@@ -59,6 +79,19 @@ struct FieldSearch {
         let later = ObjectFields(document)
         // A removal says nothing about fields.
         let stated = document == .null ? [ObjectFields.existence] : names ?? Array(self.open)
+        if names == nil, document != .null, self.open.contains(ObjectFields.existence),
+            self.wanted[ObjectFields.existence] != nil
+        {
+            self.creation = (set, [])
+        }
+        for name in names ?? Array(Self.served)
+        where self.creation != nil && Self.served.contains(name) {
+            if later[name] == self.wanted[name] {
+                self.creation?.fields.remove(name)
+            } else if set.source == FilePlan.source {
+                self.creation?.fields.insert(name)
+            }
+        }
         for name in stated where self.open.contains(name) {
             if later[name] == self.wanted[name] {
                 self.decide(name, .scheduled(set.id))

@@ -1,3 +1,4 @@
+internal import Advice
 internal import BanderaClientProtocol
 internal import BanderaWire
 internal import Declarative
@@ -21,7 +22,7 @@ struct FileComparison: Sendable {
     let plan: FilePlan
     let source: NamedSource?
     private let owner: String
-    /// The refusal of flags that would pass the stops of a segment.
+    /// The refusal of flags that would pass the stops of a segment, or their own limits.
     private let bypass: FileFailure?
     /// The searches for changes that others made after an export.
     private let searches: [HistorySearch]
@@ -57,11 +58,18 @@ struct FileComparison: Sendable {
             }
         }
         self.plan = plan
-        self.bypass = protected.failure(
-            of: plan.steps.flatMap(\.stored).map(\.change),
-            of: all.owner,
-            in: context.store
-        )
+        let time = try ScheduledTime(plan.request.terms.at, of: all.owner, in: context)?.time
+        let later = context.waitingSets(of: all.owner, after: time)[0].filter {
+            $0.set.source == FilePlan.source && !plan.request.overwrites
+        }
+        self.bypass =
+            protected.failure(
+                of: plan.steps.flatMap(\.stored).map(\.change),
+                of: all.owner,
+                in: context.store
+            )
+            ?? plan.failure(ofLaunchesAhead: later, of: all.plan, found.awaited, in: context.store)
+            ?? plan.failure(ofLaunchesBesides: causes, of: all.plan, all.owner, in: context.store)
         self.source = source
         self.owner = all.owner
         let (actor, cluster) = (context.caller.actor, context.readableCluster)
@@ -78,7 +86,8 @@ struct FileComparison: Sendable {
             state: self.plan.steps.isEmpty ? ChangeResponse.unchanged : ChangeResponse.planned
         )
         if !plan.request.comparesOnly { try self.checkStops() }
-        self.describe(after: all.report, in: context)
+        let doubts = source == nil ? plan.warnings(about: found.doubts) : []
+        self.describe(after: all.report + Set(doubts.map(\.english)).sorted(), in: context)
     }
 
     /// The changes.
@@ -136,6 +145,9 @@ struct FileComparison: Sendable {
             warnings += plan.stoppedSchedules(of: self.owner, in: context).map(\.english)
             warnings += context.reminders(of: self.owner, removing: plan.ids).map(\.english)
             warnings += (self.source?.reminders(in: context) ?? []).map(\.english)
+        }
+        if plan.steps.isEmpty {
+            warnings += plan.earlierFiles(of: self.owner, in: context).map(\.english)
         }
         warnings += plan.warnings + (self.source?.merge.warnings ?? []).map(\.english)
         let shown = warnings.prefix(ChangeLimits.fileWarningsMax)
@@ -211,11 +223,16 @@ struct FileComparison: Sendable {
                     environment: request.environment
                 )
                 try context.demand(.readHistory, in: environment)
+                let schedules = context.store.changeSets(of: request.organization).filter {
+                    $0.state == .applied && $0.at != nil && $0.source != FilePlan.source
+                }
                 let selection = request.selection(for: context.caller)
                 let page = try Status.reading { () throws(LedgerError) in
                     try ledger.audit(selection)
                 }
-                search.take(page.rows.map { AuditRow($0, changeSet: .zero) })
+                search.take(page.rows.map { AuditRow($0, changeSet: .zero) }) { revision in
+                    schedules.contains { ($0.firstRevision...$0.revision).contains(revision) }
+                }
                 room -= max(1, page.rows.count)
                 guard room < 0 else { continue }
                 throw Status(
@@ -264,6 +281,47 @@ extension FilePlan {
         }
     }
 
+    /// Warnings about the differences that only a source could decide.
+    fileprivate func warnings(about doubts: [ChangedObject: Protection.Doubt]) -> [Phrase] {
+        lazy var written = self.changedObjects
+        return doubts.compactMap { object, doubt in
+            switch doubt {
+            case .created(let set, let at, let fields):
+                guard object == object.shown else { return nil }
+                return .createsOtherwise(
+                    set,
+                    object.phrase(naming: fields),
+                    at.rfc3339,
+                    Phrase.cancelCommand(set)
+                )
+            case .takenBack(let revision, let fields):
+                guard written.contains(object.shown) else { return nil }
+                return .writesTakenBack(object.shown.phrase(naming: fields), revision)
+            }
+        }
+    }
+
+    /// Names the last schedule of files before these, which keeps its time although they change nothing after it.
+    fileprivate func earlierFiles(of owner: String, in context: PlanningContext) -> [Phrase] {
+        let objects = self.unchangedObjects
+        let earlier = try? context.schedules(
+            before: self.request.terms,
+            of: owner,
+            restating: Self.source
+        )
+        let last = earlier?.last {
+            $0.set.source == Self.source && $0.parts.contains { objects.contains($0.object.shown) }
+        }
+        guard let set = last?.set, let at = set.at else { return [] }
+        return [
+            .filesRunEarlier(
+                set.id,
+                context.scheduledTime(at, of: owner),
+                "bandera schedule move \(set.id) --at TIME"
+            )
+        ]
+    }
+
     /// Warnings about scheduled files that a conflict has stopped, if these change one of their flags before their time.
     fileprivate func stoppedSchedules(of owner: String, in context: PlanningContext) -> [Phrase] {
         guard self.request.sourceName.isEmpty else { return [] }
@@ -289,8 +347,15 @@ extension FilePlan {
         except ended: [Revision],
         in context: PlanningContext
     ) -> [String] {
+        // The files were planned on the results of earlier schedules.
+        let earlier = try? context.schedules(
+            before: self.request.terms,
+            of: owner,
+            restating: Self.source
+        )
+        let left = Set(ended + (earlier ?? []).map(\.set.id))
         let waiting = context.store.changeSets(of: owner).filter {
-            $0.isWaiting && $0.conflict == nil && $0.source == Self.source && !ended.contains($0.id)
+            $0.isWaiting && $0.conflict == nil && $0.source == Self.source && !left.contains($0.id)
         }
         guard !waiting.isEmpty else { return [] }
         let (unchanged, written) = (self.unchangedObjects, self.changedObjects)

@@ -46,6 +46,14 @@ struct NamedSource: Sendable {
         )
         // An untimed proposal that files for a time replace.
         var overtaken: Revision?
+        // Whether the request only gives the last files another time.
+        var isRescheduling = false
+        // The flags that the files newly give to more users, and their blocklists.
+        var launched: Set<ChangedObject> = []
+        func hasSuccessor(_ set: ChangeSet) -> Bool {
+            set.state == .cancelled
+                && sets.contains { $0.id > set.id && $0.createdAt == set.finishedAt }
+        }
         func hasSameTime(_ set: ChangeSet) -> Bool {
             set.id == overtaken || time?.mayRepeat(set, by: context.caller) ?? (set.at == nil)
         }
@@ -69,18 +77,29 @@ struct NamedSource: Sendable {
                 guard let set = store.changeSet(id, of: owner)?.set else { return true }
                 // A set that was taken over or moved runs under the ID of the one that ended it.
                 return set.state == .applied || anticipated.contains(id)
-                    || set.state == .cancelled && hasValue
-                        && sets.contains { $0.id > id && $0.createdAt == set.finishedAt }
+                    || hasValue && hasSuccessor(set)
             } isOwed: { id, object, field in
-                guard let set = store.changeSet(id, of: owner)?.set,
-                    set.conflict?.overrules(field, of: object) != true
-                else { return false }
+                guard let set = store.changeSet(id, of: owner)?.set else { return false }
+                // A new share comes with the limits that an earlier one was to have.
+                if launched.contains(object), set.isLostSchedule, !hasSuccessor(set),
+                    !FilePlan.launchFields.contains(where: { $0 == field }),
+                    set.conflict?.sets(field, of: object) != true
+                {
+                    return true
+                }
+                guard set.conflict?.overrules(field, of: object) != true else { return false }
                 guard let at = set.at else {
                     // A rejected proposal is reviewed again.
                     return id > lastApplied[set.environments] ?? .zero && hasSameTime(set)
                 }
                 guard !set.isWaiting || !hasSameTime(set) else { return true }
-                // A schedule that somebody has decided against must not return, and no other at once or early.
+                if isRescheduling, set.isLostSchedule, at != time?.time,
+                    !hasSuccessor(set),
+                    set.conflict?.isAbout(object) != true
+                {
+                    return true
+                }
+                // A schedule that somebody has decided against must not return by the way, and no other at once or early.
                 guard let conflict = set.conflict else {
                     let isUnapproved =
                         !set.isApproved && at <= context.now
@@ -92,6 +111,16 @@ struct NamedSource: Sendable {
             }
         }
         var merge = compared()
+        if sets.contains(where: \.isLostSchedule) {
+            isRescheduling = time != nil && merge.isRepetition
+            launched = Set(
+                plan.launches(of: owner, in: store).filter {
+                    merge.edits(FilePlan.launchFields, of: $0.object)
+                }
+                .flatMap { [$0.object] + $0.blocklists }
+            )
+            if isRescheduling || !launched.isEmpty { merge = compared() }
+        }
         // The jobs of several environments can share a name.
         let environments = Set((files.places + files.environments.map(\.id)).map(\.environment))
         let own = sets.filter { set in
@@ -266,10 +295,25 @@ extension ChangeConflict {
         [ChangedObject.Kind.segment.rawValue, ChangeSet.kind].contains(self.kind)
     }
 
-    /// Whether somebody has rolled a flag back, or set this field of it, after the set was submitted.
-    fileprivate func overrules(_ field: Flag.Field?, of object: ChangedObject) -> Bool {
+    fileprivate func isAbout(_ object: ChangedObject) -> Bool {
         object == ChangedObject(.flag, self.subject, in: self.environment)
             && self.kind == object.kind.rawValue
-            && (self.isRollback || self.fields.contains { $0 == field?.rawValue })
+    }
+
+    /// Whether somebody has set this field of a flag after the set was submitted.
+    fileprivate func sets(_ field: Flag.Field?, of object: ChangedObject) -> Bool {
+        self.isAbout(object) && self.fields.contains { $0 == field?.rawValue }
+    }
+
+    /// The same, or whether they have rolled the flag back.
+    fileprivate func overrules(_ field: Flag.Field?, of object: ChangedObject) -> Bool {
+        self.isAbout(object) && self.isRollback || self.sets(field, of: object)
+    }
+}
+
+extension ChangeSet {
+    /// Whether it was for a time, and will not run.
+    fileprivate var isLostSchedule: Bool {
+        self.at != nil && ([.cancelled, .failed].contains(self.state) || self.conflict != nil)
     }
 }

@@ -78,6 +78,7 @@ struct ProtectedChanges: Sendable {
                     mustStay: mustStay
                 )
                 for row in earlier.rows(of: object) { search.stops?.take(row) }
+                search.scheduled = ScheduledElements(of: start.flag)
                 guard let flag = context.store.flag(place, start.flag.key) else { continue }
                 search.begin(at: flag.flag)
                 if ignoringRollout.contains(object),
@@ -113,12 +114,18 @@ struct ProtectedChanges: Sendable {
             at: time,
             in: context
         )
-        self.takeSchedules(after: time, about: wholes)
+        self.takeSchedules(after: time, about: wholes, from: earlier.store)
     }
 
     /// Compares the differences with the schedules of some flags and whole segments; `nil` is now.
-    private mutating func takeSchedules(after time: Timestamp?, about wholes: Set<ChangedObject>) {
-        var outlook = Outlook(self.context.shared)
+    ///
+    /// - Parameter start: the state at that time; what they only restate of it is not their edit.
+    private mutating func takeSchedules(
+        after time: Timestamp?,
+        about wholes: Set<ChangedObject>,
+        from start: FlagStore
+    ) {
+        var outlook = Outlook(start)
         for stored in self.context.store.schedules(of: self.owner) {
             if let time, let at = stored.set.at, at <= time { continue }
             var parts = Array(stored.parts)
@@ -129,7 +136,7 @@ struct ProtectedChanges: Sendable {
                 }
             }
             if stored.set.source == FilePlan.source {
-                self.awaited.add(stored, about: wholes, in: self.context.store)
+                self.awaited.add(stored, about: wholes, in: start)
             }
             for part in parts where self.searches[part.object] != nil {
                 for command in part.command.singleChanges {
@@ -142,7 +149,7 @@ struct ProtectedChanges: Sendable {
                         continue
                     }
                     self.searches[part.object]?.take(
-                        self.context.store.stating(command, like: file),
+                        start.stating(command, like: file),
                         of: stored.set
                     )
                 }
@@ -214,7 +221,8 @@ struct ProtectedChanges: Sendable {
                 + self.stops(self.bypasses.unseen, reading: ledger, leaving: nil).values,
             lists: self.bypasses.lists.edits,
             scheduled: searches.compactMapValues(\.scheduled),
-            awaited: self.awaited
+            awaited: self.awaited,
+            doubts: searches.compactMapValues(\.doubt)
         )
     }
 

@@ -6,6 +6,15 @@ internal import Flags
 
 /// The differences that files must not write.
 struct Protection: Sendable {
+    /// A difference that only a source could decide.
+    enum Doubt: Sendable {
+        /// A schedule will create the object with other values in some fields.
+        case created(by: Revision, at: Timestamp, fields: [String])
+        /// The files write lists whose last change was a rollback or an undo.
+        case takenBack(Revision, fields: [String])
+    }
+
+    let doubts: [ChangedObject: Doubt]
     /// The fields and overrides that stay as a whole.
     private(set) var causes: DriftCauses
     private var stops: [ChangedObject: StopSearch]
@@ -17,7 +26,7 @@ struct Protection: Sendable {
     private let lists: [ChangedObject: [ScheduledIDs]]
     /// The schedules of each flag's lists.
     private var scheduled: [ChangedObject: ScheduledElements]
-    private var awaited: AwaitedIDs
+    private(set) var awaited: AwaitedIDs
 
     init(
         _ causes: DriftCauses = [:],
@@ -26,9 +35,10 @@ struct Protection: Sendable {
         passed: [SegmentStopSearch] = [],
         lists: [ChangedObject: [ScheduledIDs]] = [:],
         scheduled: [ChangedObject: ScheduledElements] = [:],
-        awaited: AwaitedIDs = AwaitedIDs()
+        awaited: AwaitedIDs = AwaitedIDs(),
+        doubts: [ChangedObject: Doubt] = [:]
     ) {
-        self.awaited = awaited
+        (self.awaited, self.doubts) = (awaited, doubts)
         (self.passed, self.lists) = (passed.filter { !$0.found.isEmpty }, lists)
         (self.causes, self.scheduled) = (causes, scheduled)
         // An object that is left out has no other drift.

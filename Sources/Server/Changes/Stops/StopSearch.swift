@@ -89,6 +89,10 @@ struct StopSearch: Sendable {
         let earlier = flag.stops
         // The archive and a rollback have their own ways back.
         let isChosen = ![.archive, .rollback, .emergencyRollback].contains(row.action)
+        // Another off variation changes the side of a list, and the value of nobody in it.
+        let editsLists = [Flag.Field.overrides, .targets, .rules].contains {
+            changed[$0.rawValue] != nil
+        }
         lazy var conditions = self.present.ruleConditions
         for (stop, name) in self.open where earlier[stop] == nil {
             // A narrower version of a named rule turns nobody off.
@@ -100,7 +104,7 @@ struct StopSearch: Sendable {
                 continue
             }
             self.open[stop] = nil
-            if self.mustStay(row), isChosen || !stop.isState {
+            if self.mustStay(row), stop.isState ? isChosen : editsLists {
                 self.found[stop] = (name, row.revision)
             }
         }

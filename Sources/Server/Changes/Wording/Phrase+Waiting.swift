@@ -2,6 +2,22 @@ package import Flags
 
 /// Changes that wait for a time or for approvals.
 extension Phrase {
+    static let filesRunEarlier = Phrase(
+        en: "change set {0} makes these changes earlier, at {1}; to postpone it: {2}",
+        es: "el conjunto de cambios {0} hace estos cambios antes, el {1}; para posponerlo: {2}"
+    )
+    static let createsOtherwise = Phrase(
+        en:
+            "change set {0} will create {1} with other values than these files: withdraw it, and apply them again with --at {2}: {3}",
+        es:
+            "el conjunto de cambios {0} creará {1} con valores distintos a los de estos archivos: retíralo, y aplícalos de nuevo con --at {2}: {3}"
+    )
+    static let writesTakenBack = Phrase(
+        en:
+            "these files replace {0}, and can reverse the rollback or undo of revision {1}; with a source, they write only their own edits",
+        es:
+            "estos archivos reemplazan {0}, y pueden revertir el rollback o undo de la revisión {1}; con una fuente, solo escriben sus propios cambios"
+    )
     static let precedesStoppedFiles = Phrase(
         en:
             "this changes flag {0} now, although the files of change set {1}, which was stopped, were for {2}; to keep that time, use --at",

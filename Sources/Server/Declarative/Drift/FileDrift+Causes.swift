@@ -141,7 +141,7 @@ extension FileDrift {
 
 extension ChangedObject {
     /// Such as `rules of flag pay in production`.
-    func phrase(naming fields: [String]) -> Phrase {
+    package func phrase(naming fields: [String]) -> Phrase {
         let object: Phrase =
             self.environment.isEmpty ? self.phrase : .objectIn(self.phrase, self.environment)
         guard !fields.isEmpty else { return object }

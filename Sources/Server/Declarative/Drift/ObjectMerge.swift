@@ -78,7 +78,9 @@ struct ObjectMerge {
         if let base, base.hashes != self.record.hashes {
             self.edit = SourceEdit(base: base, file: file, hasGroups: flag?.hasGroupRules == true)
         }
-        let (movesOtherShare, endedCopies) = (self.movesOtherShare, self.endedCopies(in: flag))
+        let (movesOtherShare, endedCopies) = (
+            self.movesOtherShare(isOwed), self.endedCopies(in: flag)
+        )
         for name in self.live.written(by: self.wanted).union(movesOtherShare ? [Self.rollout] : [])
             .sorted()
         {
@@ -101,7 +103,7 @@ struct ObjectMerge {
     var isLeftOut: Bool { self.causes[ObjectFields.existence] != nil }
 
     /// Whether the files change a rollout that others have made the share of another group.
-    private var movesOtherShare: Bool {
+    private func movesOtherShare(_ isOwed: SourceMerge.IsOwed) -> Bool {
         guard let base, let change, !self.overwrites, self.object.kind == .flag,
             [self.live, self.wanted].allSatisfy({ $0[ObjectFields.existence] != nil }),
             !base.matches(Self.rollout, in: self.file), self.view?.group == nil
@@ -119,6 +121,10 @@ struct ObjectMerge {
         return fields.map(\.rawValue).contains { name in
             (base.matches(name, in: self.file) || name == rules && !hasOwnGroups)
                 && self.live[name] != self.wanted[name]
+                // An audience that is sent again comes with the share.
+                && (name == rules
+                    || base.sets[name].map { isOwed($0, self.object, base.contestable(name)) }
+                        != true)
                 && change.before.hasOtherRolloutGroup(
                     than: change.after,
                     isStoredInRules: name == rules
@@ -148,6 +154,10 @@ struct ObjectMerge {
         let sets = Dictionary(grouping: names) { self.record.sets[SourceRecord.key($0)] ?? .zero }
         for (set, names) in sets.sorted(by: { $0.key < $1.key })
         where set > .zero && !hasRun(set, true) {
+            if self.schedules.contains(set), !self.isLeftOut {
+                for name in names { self.causes[name] = .scheduled(set) }
+                continue
+            }
             self.warnings.append(.setHasNotRun(self.object.phrase(naming: names), set))
         }
     }

@@ -146,6 +146,12 @@ package struct SourceMerge: Sendable {
         }.keys.sorted { ($0.environment, $0.subject) < ($1.environment, $1.subject) }
     }
 
+    /// Whether the files have changed one of some fields of a flag that the source has sent before.
+    package func edits(_ fields: [Flag.Field], of flag: ChangedObject) -> Bool {
+        guard let edit = self.edited[flag] else { return false }
+        return fields.contains { !edit.base.matches($0.rawValue, in: edit.file) }
+    }
+
     /// Whether the files take back a value that the source has sent in a change set.
     package func reverts(_ set: Revision) -> Bool {
         self.sent.contains { name, new in

@@ -1,6 +1,6 @@
 package import BanderaClientProtocol
 internal import FlagStore
-internal import Flags
+package import Flags
 
 /// Searches the history for changes that steps would undo; its caller reads the rows that `next` asks for.
 ///
@@ -53,10 +53,14 @@ package struct HistorySearch: Sendable {
     package var next: AuditRequest? { self.requests.last }
 
     /// Takes the rows that `next` asked for.
-    package mutating func take(_ rows: [AuditRow]) {
+    ///
+    /// - Parameter isScheduled: whether a schedule has made a revision, which counts also if it is the caller's.
+    package mutating func take(_ rows: [AuditRow], isScheduled: (Revision) -> Bool = { _ in false })
+    {
         guard var request = self.requests.popLast(), let last = rows.last else { return }
         var isFound = false
-        for row in rows where !Principal(row.actor).actor.isSame(as: self.caller) {
+        for row in rows
+        where !Principal(row.actor).actor.isSame(as: self.caller) || isScheduled(row.revision) {
             // Objects of a whole organization are asked for without an environment.
             let found = [row.environment, ""].compactMap {
                 self.indices[[request.organization, $0, row.kind, row.subject]]

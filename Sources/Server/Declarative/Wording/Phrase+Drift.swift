@@ -27,9 +27,9 @@ extension Phrase {
     )
     static let setHasNotRun = Phrase(
         en:
-            "the files sent {0} in change set {1}, which has not run; to write only that object, use overwrite with a file that has no other",
+            "the files sent {0} in change set {1}, which has not run; to schedule it again, send the same files with another --at, or, if a change of that flag stopped it, revert your commit and make it again; to write only that object now, use overwrite with a file that has no other",
         es:
-            "los archivos enviaron {0} en el conjunto de cambios {1}, que no se ejecutó; para escribir solo ese objeto, usa overwrite con un archivo que no tenga otros"
+            "los archivos enviaron {0} en el conjunto de cambios {1}, que no se ejecutó; para programarlo de nuevo, envía los mismos archivos con otro --at o, si un cambio de ese flag lo detuvo, revierte tu commit y repítelo; para escribir ahora solo ese objeto, usa overwrite con un archivo que no tenga otros"
     )
     static let driftOfRollback = Phrase(
         en:
