@@ -87,4 +87,20 @@ struct ExclusionTests {
         try self.admin.command("apply -f - --source git", input: file.replacing("a, b", with: "b"))
         #expect(try self.served() == ["b"])
     }
+
+    @Test func anExcludedPilotIsNotAheadOfABlocklist() throws {
+        let file = { (testers: String) in
+            """
+            segments: [{key: pilots, included: [a, b, c]}, {key: blocked, included: [z]}]
+            flags: [{key: pay, enabled: true, status: active, targets: [{variation: 'on', values: [\(testers)]}],
+                     rules: ['pilot: segment pilots -> on', 'stop: segment blocked -> off']}]
+            """
+        }
+        try self.admin.command("apply -f - --source git", input: file("t"))
+        try self.admin.run("segment exclude pilots a")
+        try self.admin.command("apply -f - --source git --at 1h", input: file("t, a"))
+        #expect(try self.admin.command("segment add blocked a").error.contains("this stops"))
+        self.admin.cluster.skip(.seconds(3_601))
+        #expect(try self.served() == ["b", "c"])
+    }
 }

@@ -135,7 +135,9 @@ package struct SegmentReach {
             guard clause.comparison == .segment, !clause.isNegated,
                 clause.texts.allSatisfy({ self.segments.isList($0, of: field) })
             else { return nil }
-            return clause.texts.map { self.segments.ids(of: $0) }
+            return clause.texts.map {
+                self.segments.ids(of: $0).subtracting(self.segments.entries(.excluded, of: $0))
+            }
         }.first
     }
 }
