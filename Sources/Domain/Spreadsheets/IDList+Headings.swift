@@ -2,6 +2,12 @@ internal import Flags
 
 /// The words that people put above a column of IDs.
 extension IDList {
+    private static let general = ["id", "identifier", "identificador", "key", "clave"]
+    /// Words for a company, without the ID after or before them.
+    private static let accounts = [
+        "org", "organization", "organisation", "organización", "tenant", "workspace", "account",
+        "cuenta",
+    ]
     private static let mail = ["email", "email address", "mail", "correo", "correo electrónico"]
 
     /// Words that head a single column, but choose none in a table.
@@ -12,7 +18,6 @@ extension IDList {
 
     /// The usual headings of the values of an attribute; an earlier one is preferred.
     static func headings(for attribute: String) -> [String] {
-        let general = ["id", "identifier", "identificador", "key", "clave"]
         switch attribute {
         case "", Flag.targetingKeyName:
             let own = [
@@ -24,10 +29,10 @@ extension IDList {
                 "customer", "cliente", "account", "cuenta", "account id", "client id", "member id",
                 "person id", "distinct id", "external id",
             ]
-            return own + general + others + Self.mail
+            return own + Self.general + others + Self.mail
         case "company": return CompanySheet.columns.prefix(2).flatMap { $0.aliases + [$0.name] }
         case "email": return Self.mail
-        default: return [attribute] + general
+        default: return [attribute] + Self.general
         }
     }
 
@@ -52,6 +57,37 @@ extension IDList {
         }
         return ["", Flag.targetingKeyName].contains(attribute)
             && Self.rank(of: heading, among: Self.mail + ["account", "account id", "cuenta"]) != nil
+    }
+
+    /// Whether a heading is that of IDs, and does not say of what.
+    static func isGeneral(_ heading: String) -> Bool {
+        Self.rank(of: heading, among: Self.general) != nil
+    }
+
+    /// A heading that suggests that a general one is about other things than an attribute, such as tickets.
+    static func specificHeading(among headings: [String], for attribute: String) -> String? {
+        guard attribute == "company" else {
+            let isOfUsers = ["", Flag.targetingKeyName].contains(attribute)
+            return headings.first { isOfUsers && Self.namesUsers($0) && Self.endsInID($0) }
+        }
+        let isOfPeople = headings.contains {
+            Self.rank(of: $0, among: Self.mail + ["user", "user id", "username", "usuario"]) != nil
+                && !Self.canCount($0)
+        }
+        return headings.first { Self.isAccountID($0) || isOfPeople && Self.namesCompanies($0) }
+    }
+
+    /// Whether a column beside the numbers of rows can have the IDs of users.
+    static func canNamePeople(_ heading: String, for attribute: String) -> Bool {
+        ["", Flag.targetingKeyName].contains(attribute)
+            && (Self.rank(of: heading, among: ["user", "usuario"]) != nil
+                || Self.endsInID(heading) && !Self.isAccountID(heading)
+                    && !Self.namesCompanies(heading))
+    }
+
+    private static func isAccountID(_ heading: String) -> Bool {
+        let names = Self.accounts.flatMap { ["\($0) id", "id \($0)", "id de \($0)"] }
+        return Self.rank(of: heading, among: names) != nil
     }
 
     /// Whether a heading can also be that of a number of people, as in `Company,Users`.

@@ -62,16 +62,23 @@ package struct IDList: Equatable, Sendable {
                 let isOfCounts =
                     column.isEmpty && others.contains { !$0.isEmpty } && Self.canCount(self.heading)
                     && self.ids.allSatisfy { UInt32($0) != nil }
+                let isGeneral = column.isEmpty && Self.isGeneral(self.heading)
+                let specific = isGeneral ? Self.specificHeading(among: others, for: attribute) : nil
+                // A form numbers its answers.
+                let isOfRows = isGeneral && zip(self.ids, 1...).allSatisfy { Int($0) == $1 }
                 // A table usually begins with the ID of its rows.
-                if isOfCounts
+                if isOfCounts || specific != nil && (isOfRows || attribute == "company")
                     || isSubstitute && others.prefix(header.column).contains(where: Self.endsInID)
                 {
                     throw Self.problem(ofColumnsIn: rows[header.row])
                 }
-                self.rival = others.first { heading in
-                    Self.endsInID(heading)
-                        && (isSubstitute || Self.rank(of: heading, among: names) != nil)
-                }
+                self.rival =
+                    specific
+                    ?? others.first { heading in
+                        Self.endsInID(heading)
+                            && (isSubstitute || Self.rank(of: heading, among: names) != nil)
+                    }
+                    ?? others.first { isOfRows && Self.canNamePeople($0, for: attribute) }
                 if column.isEmpty,
                     source.hiddenColumns.contains(where: { $0.contains(header.column) })
                 {

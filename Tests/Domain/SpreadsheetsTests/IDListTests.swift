@@ -92,6 +92,24 @@ struct IDListTests {
         #expect(list.ids == ["u1"] && list.doubt?.row == 3)
     }
 
+    @Test(arguments: [
+        ("id,email,company\n11,a@x,globex", "company"), ("id,org_id\n11,7", "company"),
+        ("ID,Your user ID\n1,5001\n2,5007", ""),
+    ])
+    func theIDsOfOtherThingsAreNotTaken(table: String, attribute: String) throws {
+        #expect(throws: SheetProblem.self) { try self.ids(table, of: attribute) }
+        #expect(try IDList(Array(table.utf8), column: "id", attribute: attribute).warnings.isEmpty)
+    }
+
+    @Test(arguments: [
+        ("ID,Requester ID\n1,71\n2,93", true), ("ID,User\n1,ana\n2,eva", true),
+        ("id,referrer_user_id\n71,4\n93,4", true), ("id,team_id\n71,4\n93,4", false),
+        ("id,username,company_id\n1,ana,4\n2,eva,4", false),
+    ])
+    func theNumbersOfRowsAreDoubted(table: String, isDoubted: Bool) throws {
+        #expect(try IDList(Array(table.utf8)).warnings.isEmpty != isDoubted)
+    }
+
     @Test func anotherColumnOfIDsIsNamed() throws {
         let table = Array("ID,Customer ID,Plan ID\n1,ana,A".utf8)
         #expect(
