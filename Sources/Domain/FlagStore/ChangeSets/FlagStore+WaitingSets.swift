@@ -130,12 +130,28 @@ extension FlagStore {
         else { throw .missing(.changeSet(id), in: organization) }
         guard set.state != .staging else { return self.discard(set) }
         try set.checkMayEnd(stamp)
-        guard set.state != .cancelled else { return [] }
+        guard set.state != .cancelled else {
+            if self.rules.mergesWaitingChanges { try self.checkSuccessors(of: set) }
+            return []
+        }
         guard set.isWaiting else {
             let message: Phrase = set.state == .applied ? .changeSetApplied : .changeSetEnded
             throw Refusal(code: .illegalTransition, message: message(id))
         }
         return self.end(set, as: .cancelled, stamp)
+    }
+
+    /// Refuses to confirm the end of a set whose changes go on under another ID.
+    private func checkSuccessors(of cancelled: ChangeSet) throws(Refusal) {
+        let last = self.changeSets(of: cancelled.organization).reversed().reduce(cancelled) {
+            $1.replaces($0) ? $1 : $0
+        }
+        guard last.isWaiting && last.conflict == nil || last.state == .applied else { return }
+        let message: Phrase =
+            last.isWaiting
+            ? .successorWaits(cancelled.id, last.id, "bandera schedule cancel \(last.id)")
+            : .successorHasRun(cancelled.id, last.id)
+        throw Refusal(code: .illegalTransition, message: message)
     }
 
     /// Cancels a proposal or a schedule for the set that replaces it.
@@ -223,6 +239,15 @@ extension FlagStore {
 }
 
 extension ChangeSet {
+    /// Whether it has taken the place of another; files that amend their schedule submit the new one first.
+    fileprivate func replaces(_ old: ChangeSet) -> Bool {
+        guard old.state == .cancelled, self.id > old.id else { return false }
+        return old.problem == Phrase.replacedBy(self.id).english
+            || !old.sourceName.isEmpty && self.sourceName == old.sourceName && old.at != nil
+                && self.at == old.at && self.environments == old.environments
+                && self.id < old.revision
+    }
+
     /// Refuses everybody but its author and those who could approve it.
     fileprivate func checkMayEnd(_ stamp: CommandStamp) throws(Refusal) {
         guard self.author != stamp.actor else { return }

@@ -141,10 +141,14 @@ struct WaitingMerge: Sendable {
         isEdit: Bool
     ) -> [ChangePart]? {
         let rows = changes.compactMap(\.row)
+        // Files have many edits, and do what they would if they were sent now: they end no "off", and can repeat an edit.
+        let isOfFiles = set.source == ChangeSet.fileSource
+        let mayRepeat = isOfFiles && !found.isEmpty
         guard var base = rows.first?.before, let last = rows.last,
-            !last.after.definition.changes(since: base.definition).isDisjoint(
-                with: FlagMerge.fields
-            )
+            mayRepeat
+                || !last.after.definition.changes(since: base.definition).isDisjoint(
+                    with: FlagMerge.fields
+                )
         else { return found.isEmpty ? parts : nil }
         var theirs = last.after
         let stated = parts.editedFields ?? []
@@ -156,7 +160,7 @@ struct WaitingMerge: Sendable {
                 != FlagGroups(theirs).groups.map(\.condition.key)
         let statesLists =
             hasOtherGroups || !stated.isDisjoint(with: FlagPatch.lists.union([.overrides]))
-        guard statesLists, isEdit || stated == [.overrides],
+        guard statesLists || mayRepeat, isEdit || stated == [.overrides],
             self.budget.spend(on: theirs, steps: steps.count)
         else {
             let isApart =
@@ -172,8 +176,6 @@ struct WaitingMerge: Sendable {
         guard found.isEmpty || self.maySettle(found, with: rows, leadingTo: mine, of: set) else {
             return nil
         }
-        // Files have many edits, and do what they would if they were sent now: they end no "off", and can repeat an edit.
-        let isOfFiles = set.source == ChangeSet.fileSource
         var common = base
         let asked = mine
         if isOfFiles { theirs.keepStops(against: &mine, since: &common) }

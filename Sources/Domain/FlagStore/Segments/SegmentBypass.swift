@@ -34,7 +34,7 @@ package struct SegmentBypass: Hashable {
     package let new: Set<String>
     /// Those, and the others in its role that change.
     private let successors: Set<String>
-    /// The IDs that the flag newly names itself, if the segment gave it and changes or is dropped.
+    /// The IDs that the flag newly names itself, if the segment gave it.
     private var named: Set<Value> = []
     /// Whether the flag is for everybody, and so needs no list.
     private let isForAll: Bool
@@ -47,8 +47,7 @@ package struct SegmentBypass: Hashable {
         self.successors = self.new.union(all.filter { $0 != key && after.segments.isChanged($0) })
         self.isForAll = after.flag.rollout == .all && after.flag.rolloutAudience.isEverybody
         if isStop, !self.isDropped { self.lead = after.lead(over: key, replacing: key, of: before) }
-        if !isStop, self.isDropped || after.segments.isChanged(key),
-            let field = before.segments[key]?.field,
+        if !isStop, let field = before.segments[key]?.field,
             after.flag.definition != before.flag.definition
         {
             self.named = after.values(of: field).subtracting(before.values(of: field))
@@ -107,7 +106,8 @@ package struct SegmentBypass: Hashable {
             let field = after[self.key]?.field ?? ""
             let open = self.isDropped ? self.successors.filter { !after.isList($0, of: field) } : []
             return entries.filter { id in
-                (self.arrives(id, in: after) || self.named.contains(id)) && leaves(id)
+                (self.arrives(id, in: after) || self.named.contains(id))
+                    && (!isPending || leaves(id))
                     || open.contains { !after.entries(.excluded, of: $0).contains(id) }
             }
         case .excluded: return []

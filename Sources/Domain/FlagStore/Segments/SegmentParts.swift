@@ -155,7 +155,7 @@ extension SegmentDefinition {
 }
 
 extension Segment {
-    init(unstored definition: SegmentDefinition) {
+    package init(unstored definition: SegmentDefinition) {
         let time = Timestamp(milliseconds: 0)
         self.init(
             definition: definition,

@@ -37,7 +37,8 @@ extension SegmentPatch {
         }
     }
 
-    fileprivate var isRemoval: Bool { self.added.isEmpty && self.count > 0 }
+    /// Whether it only removes or excludes, and so creates no segment.
+    fileprivate var needsSegment: Bool { self.added.isEmpty && self.count > 0 }
 
     /// The parts that store it, none of them larger than a segment.
     package func parts(basedOn basis: Revision?) -> [ChangePart] {
@@ -147,7 +148,7 @@ extension FlagStore {
         guard let patch = SegmentPatch(parts) else { return parts }
         let (place, key) = (patch.environment, patch.key)
         let lookup = { self.segment(place, $0) }
-        guard let root = lookup(key)?.definition ?? (patch.isRemoval ? nil : patch.newSegment)
+        guard let root = lookup(key)?.definition ?? (patch.needsSegment ? nil : patch.newSegment)
         else { throw .missing(.segment(key), in: place) }
         guard patch.fits(root) else {
             throw Refusal(code: .invalid, message: .segmentHasAttribute(key, root.field))

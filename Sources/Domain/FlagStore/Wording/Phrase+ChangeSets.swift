@@ -60,6 +60,15 @@ extension Phrase {
         en: "change set {0} was already applied: undo it instead",
         es: "el conjunto de cambios {0} ya se aplicó: deshazlo en su lugar"
     )
+    static let successorWaits = Phrase(
+        en: "change set {0} was replaced by change set {1}, which still waits; to stop that: {2}",
+        es:
+            "el conjunto de cambios {0} fue reemplazado por el conjunto {1}, que aún espera; para detenerlo: {2}"
+    )
+    static let successorHasRun = Phrase(
+        en: "change set {0} was replaced by change set {1}, which was applied",
+        es: "el conjunto de cambios {0} fue reemplazado por el conjunto {1}, que ya se aplicó"
+    )
     static let changeSetEnded = Phrase(
         en: "change set {0} has failed, and will not run",
         es: "el conjunto de cambios {0} falló y no se ejecutará"
