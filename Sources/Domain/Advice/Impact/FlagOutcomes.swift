@@ -181,13 +181,33 @@ final class FlagOutcomes {
         let isEdited = self.other.map { $0.segment(key) != segment } ?? false
         let excluded = self.space.users(segment.attribute, in: segment.excluded, isEdited: isEdited)
         let included = self.space.users(segment.attribute, in: segment.included, isEdited: isEdited)
-        let matched = segment.rules.map { self.users(meeting: $0, isEdited, depth: depth + 1) }
+        var matched = segment.rules.map { self.users(meeting: $0, isEdited, depth: depth + 1) }
+        if isEdited, segment.namesParts, !matched.isEmpty {
+            matched.append(self.users(matched.removeLast(), knowingExclusionsOf: segment))
+        }
         let users = self.space.diagram.when(
             self.space.diagram.not(excluded),
             self.space.diagram.first(of: [included] + matched)
         )
         self.segments[key] = users
         return users
+    }
+
+    /// The users of a long list, of whom those are known exactly whose exclusion begins or ends.
+    private func users(_ listed: Node, knowingExclusionsOf segment: SegmentDefinition) -> Node {
+        let edited = Set(segment.excluded)
+            .symmetricDifference(self.other?.segment(segment.key)?.excluded ?? [])
+        // Another attribute can have several values, of which one is listed and one excluded.
+        guard !edited.isEmpty,
+            segment.attribute.isEmpty || EvaluationContext.fieldNames.contains(segment.attribute),
+            case let parts = segment.parts({ self.source.segment($0).map(Segment.init(unstored:)) }),
+            !parts.isEmpty
+        else { return listed }
+        let members = parts.flatMap { $0.definition.included.filter(edited.contains) }
+        let users = { self.space.users(segment.attribute, in: $0, isEdited: true) }
+        let (known, inside) = (users(edited.sorted()), users(members))
+        let others = self.space.diagram.when(self.space.diagram.not(known), listed)
+        return self.space.diagram.first(of: [inside, others])
     }
 
     private func result(of serve: Serve, _ flag: Flag) -> Node {
