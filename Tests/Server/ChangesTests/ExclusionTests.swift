@@ -46,7 +46,8 @@ struct ExclusionTests {
         let (author, reviewer) = (try self.admin.addMember("ana"), try self.admin.addMember("eva"))
         let proposal = try author.run("segment exclude pilots a --propose")["id"]
         let id = try self.admin.run("segment exclude pilots b d --at 1h")["id"]
-        #expect(try self.admin.command("segment add pilots d").error.contains("cancel \(id)"))
+        let warning = try self.admin.command("segment add pilots d").error
+        #expect(warning.contains("will still exclude d") && warning.contains("cancel \(id)"))
         try reviewer.run("proposal approve \(proposal) --yes")
         #expect(try self.served() == ["b", "c", "d"])
         self.admin.cluster.skip(.seconds(3_601))
@@ -97,10 +98,26 @@ struct ExclusionTests {
             """
         }
         try self.admin.command("apply -f - --source git", input: file("t"))
-        try self.admin.run("segment exclude pilots a")
         try self.admin.command("apply -f - --source git --at 1h", input: file("t, a"))
+        try self.admin.run("segment exclude pilots a")
         #expect(try self.admin.command("segment add blocked a").error.contains("this stops"))
         self.admin.cluster.skip(.seconds(3_601))
         #expect(try self.served() == ["b", "c"])
+    }
+
+    @Test(arguments: [0, 17_000]) func theEffectIsKnownAtAnySize(more: Int) throws {
+        let ids = (["a"] + (0..<more).map { "x\($0)" }).joined(separator: "\n")
+        try self.admin.command("segment add pilots -f -", input: ids)
+        let effect = { try self.admin.command("segment exclude pilots \($0 as String)").output }
+        #expect(try effect("stranger").contains("no user gets another value"))
+        #expect(try effect("a").contains("some users lose flag pay"))
+    }
+
+    @Test func overHTTPOnlyTheIDsOfTheAddressEndAnExclusion() throws {
+        try self.admin.run("segment exclude pilots a b")
+        let address = "\(Acme.production)/segments/pilots/add?ids=a"
+        let answer = try self.admin.send("POST", address, ["ids": ["b", "d"]])
+        #expect(answer["warnings"].description.contains("still excludes"))
+        #expect(try self.served() == ["a", "c", "d"])
     }
 }

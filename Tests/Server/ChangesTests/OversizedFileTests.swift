@@ -9,12 +9,12 @@ struct OversizedFileTests {
 
     init() throws { self.admin = try Acme.start() }
 
-    private func file(testers: String = "ana", blocked: [String]) -> String {
+    private func file(testers: String = "ana", blocked: [String], share: Int = 0) -> String {
         """
         segments: [{key: blocked, included: [\(blocked.joined(separator: ", "))]}]
         flags:
           - {key: pay, enabled: true, status: active, targets: [{variation: 'on', values: [\(testers)]}],
-             rules: ['stop: segment blocked -> off']}
+             rollout_percentage: \(share), rules: ['stop: segment blocked -> off']}
         """
     }
 
@@ -41,5 +41,42 @@ struct OversizedFileTests {
         let later = self.file(blocked: ids + ["v1", "v2", "v3"])
         try self.admin.command("apply -f -", input: later + Self.padding)
         #expect(try self.members().contains("luis"))
+    }
+
+    @Test(arguments: ["scheduled", "undone", "held"]) func aShareComesWithItsLimits(
+        how: String
+    ) throws {
+        try self.admin.command("apply -f -", input: self.file(blocked: ["a"]))
+        let launch = self.file(blocked: ["a", "b"], share: 50)
+        switch how {
+        case "scheduled": try self.admin.command("apply -f - --at 1h", input: launch)
+        case "undone":
+            let id = try self.admin.command("apply -f - -o json", input: launch).json["change_set"]
+            try self.admin.run("undo \(id) --yes")
+        default: try self.admin.run("segment add blocked luis")
+        }
+        let wider = self.file(blocked: ["a", "b"], share: 100) + Self.padding
+        let outcome = try self.admin.outcome("apply -f -", input: wider)
+        let isRefused = outcome.error.contains("without a limit")
+        #expect(isRefused || how == "undone", "\(outcome.error)")
+        #expect(try self.admin.run("evaluate pay --user b")["value"] == false)
+    }
+
+    @Test func theyAreToldThatTheyCanReverseAnUndo() throws {
+        try self.admin.command("apply -f -", input: self.file(blocked: []))
+        let first = self.file(testers: "ana, bob", blocked: [])
+        let id = try self.admin.command("apply -f - -o json", input: first).json["change_set"]
+        try self.admin.run("undo \(id) --yes")
+        let next = self.file(testers: "ana, bob, eva", blocked: []) + Self.padding
+        #expect(try self.admin.command("apply -f -", input: next).error.contains("can reverse"))
+    }
+
+    @Test func anExportDoesNotReverseTheAuthorsOwnSchedule() throws {
+        try self.admin.run("segment add trial a b")
+        try self.admin.run("segment remove trial b --at 1h")
+        let export = try self.admin.command("export").output
+        self.admin.cluster.skip(.seconds(3_601))
+        #expect(try self.admin.outcome("apply -f -", input: export + Self.padding).status != 0)
+        #expect(try self.admin.run("segment get trial")["included"] == ["a"])
     }
 }

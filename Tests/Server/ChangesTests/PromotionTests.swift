@@ -302,10 +302,28 @@ struct PromotionTests {
         try admin.run(self.promote)
     }
 
+    @Test(arguments: ["--segment early", "--user bob"])
+    func aFurtherListPassesNoExclusion(users: String) throws {
+        let admin = try Acme.startWithStaging()
+        try admin.run("flag create pay --all-environments")
+        try admin.run("segment add early bob eva -e acme/staging")
+        for place in ["-e acme/staging", "-e acme/production"] {
+            try admin.run("segment add pilots ana bob \(place)")
+            try admin.run("flag on pay --segment pilots \(place)")
+        }
+        try admin.run("segment exclude pilots bob")
+        try admin.run("flag on pay \(users) -e acme/staging")
+        #expect(try admin.refusal(self.promote).contains(#""bob", which somebody has excluded"#))
+    }
+
     @Test func aPromotionNamesTheScheduledOneThatItBringsEarly() throws {
         let admin = try Acme.startWithPay()
         try admin.createFlag("pay", ["description": "new"], in: Acme.staging)
         let id = try admin.run("\(self.promote) --at 1h")["id"]
-        #expect(try admin.command(self.promote).error.contains("change set \(id) was to promote"))
+        #expect(
+            try admin.command(self.promote).error.contains(
+                "change set \(id) promotes the same flag"
+            )
+        )
     }
 }

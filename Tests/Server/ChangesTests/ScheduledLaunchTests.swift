@@ -70,6 +70,20 @@ struct ScheduledLaunchTests {
         #expect(try self.served() == [true, false])
     }
 
+    @Test func anOffNamesIt() throws {
+        try self.commit(10)
+        let id = try self.commit(100, "--at 1h").json["change_set"]
+        let warning = try self.admin.command("flag off pay").error
+        #expect(warning.contains("to 100 %") && warning.contains("schedule cancel \(id)"))
+    }
+
+    @Test func itsOwnIDsAreNotCalledEditsOfOthers() throws {
+        let id = try self.commit(0, limit: "block", "--at 1h").json["change_set"]
+        try self.admin.run("segment add blocked y")
+        let warning = try self.commit(0, limit: "block").error
+        #expect(warning.contains("change set \(id)") && !warning.contains("have not changed it"))
+    }
+
     @Test func aLaterTimeNamesTheWayToPostpone() throws {
         let id = try self.commit(100, "--at 1h").json["change_set"]
         #expect(try self.commit(100, "--at 2h").error.contains("schedule move \(id) --at"))

@@ -39,8 +39,8 @@ struct SourceScheduleTests {
         #expect(warnings.contains("replaces") && !warnings.contains("this stops"), "\(warnings)")
     }
 
-    @Test(arguments: [("", false), ("--propose", true), ("--propose --at 1d", true)])
-    func filesThatMissedTheirApprovalAreProposedAgain(options: String, isSent: Bool) throws {
+    @Test(arguments: [("", false), ("--propose", false), ("--propose --at 1d", true)])
+    func filesThatMissedTheirApprovalReturnOnlyForATime(options: String, isSent: Bool) throws {
         var git = self.first
         try git.merge("other", ["description": "new"], "--propose --at 1d")
         self.wait()

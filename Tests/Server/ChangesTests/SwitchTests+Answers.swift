@@ -241,4 +241,60 @@ extension SwitchTests {
         try self.run("on dark", "off dark --company globex", "on dark 50%")
         #expect(try self.admin.run("undo")["summary"].string.contains("except company Globex"))
     }
+
+    @Test(arguments: ["flag off dark --company Twin", "segment add few Twin --attribute company"])
+    func aNameOfTwoCompaniesIsRefusedWithTheirIDs(command: String) throws {
+        for id in ["north", "south"] { try self.admin.run("company put \(id) --name Twin") }
+        #expect(try self.admin.refusal(command).contains("use one of north, south"))
+    }
+
+    @Test func aRollbackNamesTheExceptionsThatItEnds() throws {
+        let revision = try self.admin.run("flag on dark")["revision"]
+        try self.run("off dark --user luis")
+        let warning = try self.admin.command("flag rollback dark --to \(revision)").error
+        #expect(warning.contains("ends the exception") && warning.contains("luis"))
+    }
+
+    @Test func aBasisCountsAlsoIfOnlyAScheduleCreatesTheFlag() throws {
+        try self.admin.command("apply -f - --at 1h", input: "flags: [{key: soon}]")
+        let address = "\(Acme.flags)/soon/switch?at=2h"
+        let stale = try self.admin.request(
+            "POST",
+            address,
+            ["on": false],
+            headers: ["if-match": "1"]
+        )
+        #expect(stale.status == 412)
+        try self.admin.send("POST", address, ["on": false])
+    }
+
+    @Test(arguments: [
+        ("flag off dark --user luis", "ends the exception"),
+        ("segment add block luis", #"to "luis", whom segment block has kept"#),
+    ])
+    func aListOfUsersNamesTheOneWhoWasOff(stop: String, warning: String) throws {
+        try self.admin.run("segment add block eva")
+        try self.run("on dark 50%", "off dark --segment block")
+        try self.admin.run(stop)
+        #expect(try self.admin.command("flag on dark --user ana,luis").error.contains(warning))
+    }
+
+    @Test func anUndoLeavesTheIDsThatALaterFileHasBlockedToo() throws {
+        try self.admin.run("segment add block eva")
+        try self.run("on dark", "off dark --segment block")
+        let id = try self.admin.run("segment add block ana luis")["id"]
+        try self.admin.command("segment add block -f -", input: "luis\nbob")
+        try self.admin.run("undo \(id) --yes")
+        #expect(try self.admin.run("evaluate dark --user luis")["value"] == false)
+        #expect(try self.admin.run("evaluate dark --user ana")["value"] == true)
+    }
+
+    @Test func addressesInAListOfUserIDsAreNamed() throws {
+        try self.admin.run("segment add block eva")
+        let outcome = try self.admin.command(
+            "segment add block -f -",
+            input: "Email\nana@x.example"
+        )
+        #expect(outcome.error.contains("compared with the user's ID"))
+    }
 }

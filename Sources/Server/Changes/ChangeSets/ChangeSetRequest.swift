@@ -12,8 +12,8 @@ package protocol ChangeSetRequest: ChangeSetMessage {
     /// Whether `draft(in:)` reads the history.
     var readsRecords: Bool { get }
 
-    /// Whether it is about one object, which `draft(in:)` compares with `terms.basedOn`.
-    var takesBasis: Bool { get }
+    /// The flag or segment whose revision `terms.basedOn` is; `nil` if it takes none.
+    var subject: ChangedObject? { get }
 
     /// The changes, given the current state. It runs on a worker thread, and checks the caller's right to read.
     func draft(in context: PlanningContext) throws(Status) -> ChangeDraft
@@ -35,12 +35,12 @@ package enum Preparation: Sendable {
 extension ChangeSetRequest {
     package var readsRecords: Bool { false }
 
-    package var takesBasis: Bool { false }
+    package var subject: ChangedObject? { nil }
 
     /// Refuses a revision that it would ignore, or that does not exist yet.
     func checkTerms(in store: FlagStore) throws(Status) {
         guard let basis = self.terms.basedOn else { return }
-        guard self.takesBasis else { throw .invalid(.takesNoBasis) }
+        guard self.subject != nil else { throw .invalid(.takesNoBasis) }
         guard basis <= store.applied else { throw .notYet(basis, store.applied) }
     }
 
@@ -48,8 +48,13 @@ extension ChangeSetRequest {
 
     /// Drafts and plans the changes.
     package func plan(in context: PlanningContext) throws(Status) -> ChangePlan {
-        try ChangePlan(
-            self.draftOnce(in: context),
+        // The draft has checked the right to read, and a refusal goes before a precondition.
+        let draft = try self.draftOnce(in: context)
+        if let subject {
+            try context.store.checkBasis(self.terms.basedOn, of: subject, in: self.organization)
+        }
+        return try ChangePlan(
+            draft,
             of: self.organization,
             self.terms(in: context.store),
             in: context
@@ -92,15 +97,20 @@ extension ChangeSetRequest {
     }
 }
 
-extension ChangeTerms {
-    /// Refuses a request that is based on an earlier state of its object; `revision` is `nil` without one.
-    func checkBasis(
-        of object: Phrase,
-        changedAt revision: Revision?,
-        by actor: String
-    ) throws(Status) {
+extension FlagStore {
+    /// Refuses a request that is based on another state of a flag or a whole segment than this one.
+    func checkBasis(_ basis: Revision?, of object: ChangedObject, in owner: String) throws(Status) {
+        guard basis != nil else { return }
+        let place = EnvironmentID(organization: owner, environment: object.environment)
+        let lookup = { self.segment(place, $0) }
+        let last =
+            object.kind == .flag
+            ? self.flag(place, FlagKey(object.subject)).map {
+                ($0.flag.revision, $0.flag.updatedBy)
+            }
+            : lookup(object.subject).map { $0.stamped(lookup) }.map { ($0.revision, $0.updatedBy) }
         try Status.refusing { () throws(Refusal) in
-            try FlagStore.checkBase(self.basedOn, object, changedAt: revision, by: actor)
+            try Self.checkBase(basis, object.phrase, changedAt: last?.0, by: last?.1 ?? "")
         }
     }
 }

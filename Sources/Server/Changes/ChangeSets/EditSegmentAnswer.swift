@@ -3,24 +3,15 @@ package import BanderaClientProtocol
 internal import BanderaReleases
 package import BanderaWire
 internal import FlagStore
-internal import Flags
+package import Flags
 internal import Service
 internal import Spreadsheets
 
 extension EditSegmentRequest: ChangeSetRequest {
-    package var takesBasis: Bool { true }
+    package var subject: ChangedObject? { ChangedObject(.segment, self.key, in: self.environment) }
 
     package func draft(in present: PlanningContext) throws(Status) -> ChangeDraft {
         let place = try present.readable(self.environment, of: self.organization)
-        if self.terms.basedOn != nil {
-            let lookup = { present.store.segment(place, $0) }
-            let known = lookup(self.key)?.joined(lookup)
-            try self.terms.checkBasis(
-                of: Phrase.segment(self.key),
-                changedAt: known?.revision,
-                by: known?.updatedBy ?? ""
-            )
-        }
         let context = try present.anticipating(self.terms, of: self.organization)
         let lookup = { context.store.segment(place, $0) }
         let known = lookup(self.key)?.definition.joined(lookup)
@@ -46,12 +37,15 @@ extension EditSegmentRequest: ChangeSetRequest {
             throw .invalid(.segmentHasAttribute(self.key, attribute))
         }
         var seen = IDSet([])
-        let ids = context.directory(of: self.organization).ids(
-            for: self.ids + (list?.ids ?? []),
-            NameKind(attribute: attribute)
+        let (names, kind) = (
+            context.directory(of: self.organization), NameKind(attribute: attribute)
         )
-        .filter { seen.insert($0) }
-        let made = self.patch(of: ids, in: place, for: segment)
+        let all = names.ids(for: self.ids + (list?.ids ?? []), kind)
+        let ids = all.filter { seen.insert($0) }
+        let typed = IDSet(self.isExclusive ? [] : all.prefix(self.ids.count))
+        let made = self.patch(of: ids, typed: typed, in: place, for: segment)
+        let isBlocklist = context.store.isBlocklist(self.key, in: place)
+        try names.refuseSharedNames(among: made.added + made.excluded, kind)
         // As `curl -d @FILE` sends a list.
         if list != nil, ids.count == 1, !self.file.contains(UInt8(ascii: "\n")),
             made.removed.count(where: { $0.count > 3 && ids[0].contains($0) }) > 1
@@ -65,8 +59,8 @@ extension EditSegmentRequest: ChangeSetRequest {
             throw .invalid(error.phrase)
         }
         if context.store.cluster.format >= FormatLevel.fifth {
-            // An imported list can be older than the end of somebody's access, so it decides only its new IDs.
-            let isDecision = made.count > 0 && !(self.adds && self.isImport)
+            // An imported list can be older than the end of somebody's access, so it decides only its new IDs, unless it blocks.
+            let isDecision = made.count > 0 && (!self.adds || !self.isImport || isBlocklist)
             let hasFewOthers = ids.count - made.count <= ChangeSetLimits.confirmedIDsMax
             let restates =
                 !self.terms.at.isEmpty || isDecision && (self.terms.isProposal || hasFewOthers)
@@ -80,8 +74,11 @@ extension EditSegmentRequest: ChangeSetRequest {
         if self.isRemoval || self.isExclusive, !segment.rules.isEmpty {
             draft.warnings = [.rulesStillInclude(self.key)]
         }
-        if known == nil, self.attribute.isEmpty, ids.allSatisfy({ $0.contains("@") }) {
-            draft.warnings = [.addressesAsUsers]
+        let isAddress = { (id: String) in id.utf8.contains(UInt8(ascii: "@")) }
+        if !self.isRemoval, self.attribute.isEmpty, segment.attribute.isEmpty,
+            ids.allSatisfy(isAddress), !segment.included.contains(where: isAddress)
+        {
+            draft.warnings.append(.addressesAsUsers)
         }
         if isOfCompanies { draft.warnings = [.listsCompanies(self.key)] }
         if let list, segment.attribute.isEmpty, IDList.namesCompanies(list.heading) {
@@ -90,13 +87,12 @@ extension EditSegmentRequest: ChangeSetRequest {
         if let list, attribute == "company", IDList.namesUsers(list.heading) {
             draft.warnings.append(.usersAsCompanies(self.key, list.heading))
         }
-        if self.isImport, self.adds,
-            let ids = IDSet(segment.excluded.filter(seen.contains)).values.names
-        {
+        let staying = segment.excluded.filter { seen.contains($0) && !typed.contains($0) }
+        if self.adds, let ids = IDSet(staying).values.names {
             draft.warnings.append(.exclusionsStay(self.key, ids))
         }
-        if let ids = IDSet(self.isExclusive ? made.removed : made.excluded).values.names,
-            context.store.isBlocklist(self.key, in: place)
+        if isBlocklist,
+            let ids = IDSet(self.isExclusive ? made.removed : made.excluded).values.names
         {
             draft.warnings.append(.blocksEnd(self.key, ids))
         }
@@ -115,8 +111,11 @@ extension EditSegmentRequest: ChangeSetRequest {
     private var isImport: Bool { self.isExclusive || !self.file.isEmpty }
 
     /// What it changes in a version of the segment; its other IDs are left to later edits.
+    ///
+    /// - Parameter typed: the IDs whose exclusion it ends.
     private func patch(
         of ids: [String],
+        typed: IDSet,
         in place: EnvironmentID,
         for segment: SegmentDefinition
     ) -> SegmentPatch {
@@ -131,10 +130,9 @@ extension EditSegmentRequest: ChangeSetRequest {
             patch.excluded = ids.filter { !excluded.contains($0) }
             return patch
         }
-        patch.readmitted = self.isImport ? [] : ids.filter(excluded.contains)
-        patch.added = ids.filter {
-            !self.isImport && excluded.contains($0) || !members.contains($0)
-        }
+        let isReadmitted = { typed.contains($0) && excluded.contains($0) }
+        patch.readmitted = ids.filter(isReadmitted)
+        patch.added = ids.filter { isReadmitted($0) || !members.contains($0) }
         return patch
     }
 
@@ -161,7 +159,7 @@ extension EditSegmentRequest: ChangeSetRequest {
         // The end of an access can be scheduled before its start, and so can its return before its end.
         if self.isRemoval { patch.removed = ids } else { patch.added = ids }
         let list = ChangedObject(.segment, self.key, in: made.environment.environment)
-        let proposed = present.waitingSets(of: self.organization, after: nil)[1]
+        let proposed = present.waitingSets(of: self.organization, after: nil).proposals
             .filter { $0.parts.first?.object == list }.compactMap { SegmentPatch($0.parts) }
         let leaving = IDSet(made.added + proposed.flatMap(\.removed))
         patch.awaited =
@@ -179,7 +177,8 @@ extension EditSegmentRequest: ChangeSetRequest {
         let time = try ScheduledTime(self.terms.at, of: self.organization, in: context)?.time
         let changed = IDSet(time == nil ? made.ids : [])
         var warnings: [Revision: Phrase] = [:]
-        for sets in context.waitingSets(of: self.organization, after: time) {
+        let (schedules, proposals) = context.waitingSets(of: self.organization, after: time)
+        for sets in [schedules, proposals] {
             for stored in sets {
                 let place = made.environment
                 var ids = self.reversedIDs(

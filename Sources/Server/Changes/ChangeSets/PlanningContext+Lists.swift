@@ -5,16 +5,19 @@ internal import Service
 
 /// Warnings about the waiting edits of a list that do the opposite of a request, and run all the same.
 extension PlanningContext {
-    /// The schedules after a time, in their order, and then the proposals without one; `nil` is now.
-    func waitingSets(of owner: String, after time: Timestamp?) -> [[StoredChangeSet]] {
+    /// The schedules after a time, in their order, and the proposals without one; `nil` is now.
+    func waitingSets(
+        of owner: String,
+        after time: Timestamp?
+    ) -> (schedules: [StoredChangeSet], proposals: [StoredChangeSet]) {
         let earlier = time.map { self.store.schedules(of: owner, until: $0).count } ?? 0
         let proposals = self.store.changeSets(of: owner)
             .filter { $0.state == .proposed && $0.at == nil && $0.conflict == nil }
             .reversed().compactMap { self.store.changeSet($0.id, of: owner) }
-        return [Array(self.store.schedules(of: owner).dropFirst(earlier)), proposals]
+        return (Array(self.store.schedules(of: owner).dropFirst(earlier)), proposals)
     }
 
-    /// Says that a set will add some IDs, or remove them.
+    /// Says that a set will add some IDs, or remove or exclude them.
     ///
     /// - Parameter isEdit: whether the request does the opposite for them, and could do so right after the set.
     func reminder(
@@ -28,10 +31,12 @@ extension PlanningContext {
         let time =
             set.at.map { Phrase.atTime(self.scheduledTime($0, of: set.organization)) }
             ?? .afterApproval
-        let others = (SegmentPatch(stored.parts)?.count ?? 0) - ids.count
+        let patch = SegmentPatch(stored.parts)
+        let others = (patch?.count ?? 0) - ids.count
         var detail = others > 0 ? Phrase.withOtherIDs(time, others) : time
         if others > 0, isEdit, let at = set.at { detail = .repeatThen(detail, at.rfc3339) }
-        return (adding ? Phrase.setAddsID : .setRemovesID)(
+        let leaving: Phrase = patch?.excluded.isEmpty == false ? .setExcludesID : .setRemovesID
+        return (adding ? .setAddsID : leaving)(
             set.id,
             ids.shortList { TextRules.abridged($0) },
             detail,
@@ -48,7 +53,8 @@ extension PlanningContext {
     ) -> [Phrase] {
         guard self.store.hasWaitingChanges(in: owner) else { return [] }
         var lists: [ChangedObject: IDSet] = [:]
-        return self.waitingSets(of: owner, after: nil).joined().compactMap { stored in
+        let (schedules, proposals) = self.waitingSets(of: owner, after: nil)
+        return (schedules + proposals).compactMap { stored in
             guard let patch = SegmentPatch(stored.parts), !patch.removed.isEmpty,
                 let object = stored.parts.first?.object
             else { return nil }

@@ -106,11 +106,14 @@ extension ApplyRequest: ChangeSetRequest {
             let written = self.differences.filter {
                 causes[$0.object]?[Flag.Field.rules.rawValue] == nil
             }
-            try Status.declaring { () throws(FileFailure) in
-                if let failure = found.failure(of: written, of: owner, in: planning.store) {
-                    throw failure
-                }
-            }
+            let rest = self.differences.compactMap { $0.leaving(causes[$0.object] ?? [:]) }
+            let time = try ScheduledTime(self.terms.at, of: owner, in: planning)?.time
+            let failure =
+                found.failure(of: written, of: owner, in: planning.store)
+                ?? LaunchLimits(in: self.differences, of: owner, in: planning)
+                .failure(of: rest, at: time, held: causes.shown, found.awaited)
+            try Status.declaring { () throws(FileFailure) in if let failure { throw failure } }
+            answer.warnings = found.warnings(aboutWriting: Set(rest.map(\.object.shown)))
             answer.drift = FileDrift.list(causes, of: owner)
             return answer
         }
@@ -130,7 +133,13 @@ extension ApplyRequest: ChangeSetRequest {
             for: self,
             in: context
         )
-        return FileDifferences(plan: plan, owner: owner, report: report, protected: protected)
+        return FileDifferences(
+            plan: plan,
+            owner: owner,
+            changes: changes,
+            report: report,
+            protected: protected
+        )
     }
 
     /// The plan of the files, and the organization that they are about.
@@ -194,5 +203,18 @@ extension ApplyRequest: ChangeSetRequest {
             throw Status(code: .failedPrecondition, message: .timeZoneMissing(name))
         }
         return zone
+    }
+}
+
+extension ObjectChange {
+    /// The difference without the fields that are drift; `nil` if nothing remains.
+    fileprivate func leaving(_ causes: [String: DriftCause]) -> ObjectChange? {
+        guard causes[ObjectFields.existence] == nil else { return nil }
+        guard !causes.isEmpty, self.after != .null else { return self }
+        var (rest, fields) = (self, self.after.fields)
+        let old = self.before.fields
+        for name in causes.keys { fields[name] = old[name] }
+        rest.after = .object(of: fields)
+        return ObjectFields(self.before).written(by: ObjectFields(rest.after)).isEmpty ? nil : rest
     }
 }

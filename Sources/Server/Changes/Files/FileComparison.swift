@@ -12,6 +12,8 @@ internal import TimeZones
 struct FileDifferences: Sendable {
     let plan: FilePlan
     let owner: String
+    /// Those of its stored objects; empty if the files overwrite.
+    let changes: [ObjectChange]
     /// The report of an import.
     let report: [String]
     let protected: ProtectedChanges
@@ -39,8 +41,11 @@ struct FileComparison: Sendable {
         let (causes, merged) = (source?.merge.causes ?? whole, source?.merge.merged ?? [:])
         let drift = FileDrift.list(causes, of: all.owner)
         let protected = source.map { found.leaving(to: $0.merge) } ?? found
+        let reasons = found.offs.adding(
+            found.scheduledEdits(in: all.changes.filter { causes[$0.object.shown] != nil }).shown
+        )
         let plan = try Status.declaring { () throws(FileFailure) in
-            try all.plan.keeping([all.owner: drift], merged: merged, stops: found.offs) {
+            try all.plan.keeping([all.owner: drift], merged: merged, reasons: reasons) {
                 step,
                 flag in
                 let object = step.change.object
@@ -59,17 +64,15 @@ struct FileComparison: Sendable {
         }
         self.plan = plan
         let time = try ScheduledTime(plan.request.terms.at, of: all.owner, in: context)?.time
-        let later = context.waitingSets(of: all.owner, after: time)[0].filter {
-            $0.set.source == FilePlan.source && !plan.request.overwrites
-        }
+        let undone = causes.mapValues { $0.filter(\.value.isRollback) }.filter { !$1.isEmpty }
         self.bypass =
             protected.failure(
                 of: plan.steps.flatMap(\.stored).map(\.change),
                 of: all.owner,
                 in: context.store
             )
-            ?? plan.failure(ofLaunchesAhead: later, of: all.plan, found.awaited, in: context.store)
-            ?? plan.failure(ofLaunchesBesides: causes, of: all.plan, all.owner, in: context.store)
+            ?? LaunchLimits(in: all.changes, of: all.owner, in: context)
+            .failure(of: plan.steps.map(\.change), at: time, held: undone, found.awaited)
         self.source = source
         self.owner = all.owner
         let (actor, cluster) = (context.caller.actor, context.readableCluster)
@@ -86,8 +89,8 @@ struct FileComparison: Sendable {
             state: self.plan.steps.isEmpty ? ChangeResponse.unchanged : ChangeResponse.planned
         )
         if !plan.request.comparesOnly { try self.checkStops() }
-        let doubts = source == nil ? plan.warnings(about: found.doubts) : []
-        self.describe(after: all.report + Set(doubts.map(\.english)).sorted(), in: context)
+        let doubts = source == nil ? found.warnings(aboutWriting: plan.changedObjects) : []
+        self.describe(after: all.report + doubts, in: context)
     }
 
     /// The changes.
@@ -149,6 +152,7 @@ struct FileComparison: Sendable {
         if plan.steps.isEmpty {
             warnings += plan.earlierFiles(of: self.owner, in: context).map(\.english)
         }
+        warnings += (self.source?.warnings(aboutWriting: plan.changedObjects) ?? []).map(\.english)
         warnings += plan.warnings + (self.source?.merge.warnings ?? []).map(\.english)
         let shown = warnings.prefix(ChangeLimits.fileWarningsMax)
         let rest = warnings.count - shown.count
@@ -217,22 +221,18 @@ struct FileComparison: Sendable {
     ) throws(Status) {
         var room = ChangeLimits.fileHistoryRowsMax
         for var search in searches {
+            let sets = context.store.changeSets(of: search.next?.organization ?? "")
             while let request = search.next {
                 let environment = EnvironmentID(
                     organization: request.organization,
                     environment: request.environment
                 )
                 try context.demand(.readHistory, in: environment)
-                let schedules = context.store.changeSets(of: request.organization).filter {
-                    $0.state == .applied && $0.at != nil && $0.source != FilePlan.source
-                }
                 let selection = request.selection(for: context.caller)
                 let page = try Status.reading { () throws(LedgerError) in
                     try ledger.audit(selection)
                 }
-                search.take(page.rows.map { AuditRow($0, changeSet: .zero) }) { revision in
-                    schedules.contains { ($0.firstRevision...$0.revision).contains(revision) }
-                }
+                search.take(page.rows.map { AuditRow($0, changeSet: .zero) }, among: sets)
                 room -= max(1, page.rows.count)
                 guard room < 0 else { continue }
                 throw Status(
@@ -267,117 +267,5 @@ struct FileComparison: Sendable {
         prepared.answer.subject = self.answer.subject
         prepared.answer.drift = self.answer.drift
         return prepared
-    }
-}
-
-extension FilePlan {
-    /// Warnings about overrides that the files lack, and that the caller may not remove.
-    fileprivate func removedOverrides(in context: PlanningContext) -> [String] {
-        self.steps.compactMap { step in
-            guard case .removeOverride(let place, _, _, _)? = step.commands.first,
-                !context.caller.authority.permits(.overrideBelow, in: place)
-            else { return nil }
-            return Phrase.filesRemoveOverrides(step.change.object.phrase).english
-        }
-    }
-
-    /// Warnings about the differences that only a source could decide.
-    fileprivate func warnings(about doubts: [ChangedObject: Protection.Doubt]) -> [Phrase] {
-        lazy var written = self.changedObjects
-        return doubts.compactMap { object, doubt in
-            switch doubt {
-            case .created(let set, let at, let fields):
-                guard object == object.shown else { return nil }
-                return .createsOtherwise(
-                    set,
-                    object.phrase(naming: fields),
-                    at.rfc3339,
-                    Phrase.cancelCommand(set)
-                )
-            case .takenBack(let revision, let fields):
-                guard written.contains(object.shown) else { return nil }
-                return .writesTakenBack(object.shown.phrase(naming: fields), revision)
-            }
-        }
-    }
-
-    /// Names the last schedule of files before these, which keeps its time although they change nothing after it.
-    fileprivate func earlierFiles(of owner: String, in context: PlanningContext) -> [Phrase] {
-        let objects = self.unchangedObjects
-        let earlier = try? context.schedules(
-            before: self.request.terms,
-            of: owner,
-            restating: Self.source
-        )
-        let last = earlier?.last {
-            $0.set.source == Self.source && $0.parts.contains { objects.contains($0.object.shown) }
-        }
-        guard let set = last?.set, let at = set.at else { return [] }
-        return [
-            .filesRunEarlier(
-                set.id,
-                context.scheduledTime(at, of: owner),
-                "bandera schedule move \(set.id) --at TIME"
-            )
-        ]
-    }
-
-    /// Warnings about scheduled files that a conflict has stopped, if these change one of their flags before their time.
-    fileprivate func stoppedSchedules(of owner: String, in context: PlanningContext) -> [Phrase] {
-        guard self.request.sourceName.isEmpty else { return [] }
-        let written = self.changedObjects
-        return context.store.changeSets(of: owner).compactMap { set in
-            guard set.source == Self.source, set.state == .failed, let at = set.at,
-                at > context.now,
-                let key = set.flags.first(where: { key in
-                    set.environments.contains {
-                        written.contains(ChangedObject(.flag, key, in: $0))
-                    }
-                })
-            else { return nil }
-            return .precedesStoppedFiles(key, set.id, context.scheduledTime(at, of: owner))
-        }
-    }
-
-    /// Warnings about sets from earlier files that still wait to change what these files leave as it is.
-    ///
-    /// A commit that is reverted before its approval, for example, must not be applied unnoticed.
-    fileprivate func supersededSets(
-        of owner: String,
-        except ended: [Revision],
-        in context: PlanningContext
-    ) -> [String] {
-        // The files were planned on the results of earlier schedules.
-        let earlier = try? context.schedules(
-            before: self.request.terms,
-            of: owner,
-            restating: Self.source
-        )
-        let left = Set(ended + (earlier ?? []).map(\.set.id))
-        let waiting = context.store.changeSets(of: owner).filter {
-            $0.isWaiting && $0.conflict == nil && $0.source == Self.source && !left.contains($0.id)
-        }
-        guard !waiting.isEmpty else { return [] }
-        let (unchanged, written) = (self.unchangedObjects, self.changedObjects)
-        let changed = written.union(self.drift.map(\.object))
-        let places = Set(self.files.merged.places)
-        return waiting.reversed().compactMap { set in
-            let parts = context.store.changeSet(set.id, of: owner).map { Array($0.parts) } ?? []
-            let part = self.current.joining(parts).first { part in
-                guard case .createFlag = part.command else {
-                    return unchanged.contains(part.object)
-                }
-                // A new flag that the same author's files no longer have.
-                return set.author == context.caller.actor && !changed.contains(part.object)
-                    && part.place.map(places.contains) == true
-            }
-            guard let object = part?.object else { return nil }
-            let command = set.state == .proposed ? "proposal reject" : "schedule cancel"
-            // The files' changes of its other objects can stop it, and then say so.
-            let mayStop = parts.contains { written.contains($0.object) }
-            return "change set \(set.id), from earlier files, still waits to change "
-                + "\(object.kind.rawValue) \(object.subject), which these files leave as it is"
-                + (mayStop ? "" : "; to withdraw it: bandera \(command) \(set.id)")
-        }
     }
 }

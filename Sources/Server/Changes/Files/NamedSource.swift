@@ -14,6 +14,8 @@ struct NamedSource: Sendable {
     let replaced: Revision?
     /// The schedules that the files overrule.
     let amendments: [ScheduleAmendment]
+    /// The objects whose edits it sends again, each with the schedule that has lost them.
+    private let resent: [ChangedObject: Revision]
     private let owner: String
 
     /// `nil` if the request names no source.
@@ -38,100 +40,57 @@ struct NamedSource: Sendable {
         }
         let store = context.store
         let time = try ScheduledTime(request.terms.at, of: owner, in: context)
-        let sets = store.changeSets(of: owner).filter { $0.sourceName == request.sourceName }
-        // A proposal that somebody took over was applied under another ID.
-        let lastApplied = Dictionary(
-            sets.filter { $0.state == .applied && $0.at == nil }.map { ($0.environments, $0.id) },
-            uniquingKeysWith: max
-        )
-        // An untimed proposal that files for a time replace.
-        var overtaken: Revision?
-        // Whether the request only gives the last files another time.
-        var isRescheduling = false
-        // The flags that the files newly give to more users, and their blocklists.
-        var launched: Set<ChangedObject> = []
-        func hasSuccessor(_ set: ChangeSet) -> Bool {
-            set.state == .cancelled
-                && sets.contains { $0.id > set.id && $0.createdAt == set.finishedAt }
-        }
-        func hasSameTime(_ set: ChangeSet) -> Bool {
-            set.id == overtaken || time?.mayRepeat(set, by: context.caller) ?? (set.at == nil)
-        }
+        var sets = SourceSets(named: request.sourceName, of: owner, at: time, in: context)
         // Files for a later time build on the schedules before it.
         let earlier = (time.map { store.schedules(of: owner, until: $0.time) } ?? [])
-            .filter { !hasSameTime($0.set) }
+            .filter { !sets.hasSameTime($0.set) }
         let anticipated = Set(earlier.map(\.set.id))
         self.name = request.sourceName
         self.owner = owner
         let records = SourceRecords(of: owner, in: store)
+        var resent: [ChangedObject: Revision] = [:]
         func compared() -> SourceMerge {
-            SourceMerge(
+            resent = [:]
+            return SourceMerge(
                 plan,
                 records: records,
                 protected: protected,
                 anticipated: earlier,
                 store: store
-            ) {
-                id,
-                hasValue in
+            ) { id, hasValue in
                 guard let set = store.changeSet(id, of: owner)?.set else { return true }
-                // A set that was taken over or moved runs under the ID of the one that ended it.
                 return set.state == .applied || anticipated.contains(id)
-                    || hasValue && hasSuccessor(set)
+                    || hasValue && sets.hasSuccessor(set)
             } isOwed: { id, object, field in
-                guard let set = store.changeSet(id, of: owner)?.set else { return false }
-                // A new share comes with the limits that an earlier one was to have.
-                if launched.contains(object), set.isLostSchedule, !hasSuccessor(set),
-                    !FilePlan.launchFields.contains(where: { $0 == field }),
-                    set.conflict?.sets(field, of: object) != true
-                {
-                    return true
-                }
-                guard set.conflict?.overrules(field, of: object) != true else { return false }
-                guard let at = set.at else {
-                    // A rejected proposal is reviewed again.
-                    return id > lastApplied[set.environments] ?? .zero && hasSameTime(set)
-                }
-                guard !set.isWaiting || !hasSameTime(set) else { return true }
-                if isRescheduling, set.isLostSchedule, at != time?.time,
-                    !hasSuccessor(set),
-                    set.conflict?.isAbout(object) != true
-                {
-                    return true
-                }
-                // A schedule that somebody has decided against must not return by the way, and no other at once or early.
-                guard let conflict = set.conflict else {
-                    let isUnapproved =
-                        !set.isApproved && at <= context.now
-                        && store.storedProposal(id, of: owner) != nil
-                    return set.state == .failed
-                        && (time != nil || request.terms.isProposal && isUnapproved)
-                }
-                return set.state != .cancelled && time != nil && conflict.isAboutOtherEdit
+                guard let set = store.changeSet(id, of: owner)?.set,
+                    sets.isOwed(field, of: object, by: set)
+                else { return false }
+                if set.isLostSchedule { resent[object] = id }
+                return true
             }
         }
         var merge = compared()
-        if sets.contains(where: \.isLostSchedule) {
-            isRescheduling = time != nil && merge.isRepetition
-            launched = Set(
-                plan.launches(of: owner, in: store).filter {
-                    merge.edits(FilePlan.launchFields, of: $0.object)
+        if sets.all.contains(where: \.isLostSchedule) {
+            sets.isRescheduling = time != nil && merge.isRepetition
+            sets.launched = Set(
+                plan.steps.compactMap { Launch($0.change, of: owner, in: store) }.filter {
+                    merge.edits(Launch.fields, of: $0.object)
                 }
                 .flatMap { [$0.object] + $0.blocklists }
             )
-            if isRescheduling || !launched.isEmpty { merge = compared() }
+            if sets.isRescheduling || !sets.launched.isEmpty { merge = compared() }
         }
         // The jobs of several environments can share a name.
         let environments = Set((files.places + files.environments.map(\.id)).map(\.environment))
-        let own = sets.filter { set in
+        let own = sets.all.filter { set in
             set.isWaiting && environments.isSuperset(of: set.environments)
                 && !(set.environments.isEmpty && files.tenants.isEmpty)
         }
-        var replaced = own.first { $0.state == .proposed && hasSameTime($0) }?.id
+        var replaced = own.first { $0.state == .proposed && sets.hasSameTime($0) }?.id
         if time != nil, replaced == nil, let open = own.first(where: { $0.at == nil }),
             merge.reverts(open.id) || merge.isRepetition && own.count == 1
         {
-            (overtaken, replaced) = (open.id, open.id)
+            (sets.overtaken, replaced) = (open.id, open.id)
             merge = compared()
         }
         let schedules = store.schedules(of: owner).filter { stored in
@@ -151,13 +110,13 @@ struct NamedSource: Sendable {
                 isMerged: {
                     store.cluster.format >= FormatLevel.fifth && first[$0] ?? $1.id == $1.id
                 },
-                hasSameTime: hasSameTime
+                hasSameTime: sets.hasSameTime
             )
         } catch {
             throw .invalid(error.phrase)
         }
         self.merge = merge
-        self.replaced = replaced
+        (self.replaced, self.resent) = (replaced, resent)
         guard self.merge.recordCount <= FlagStoreLimits.resourcesPerKindMax else {
             let message = Phrase.tooManySourceObjects(FlagStoreLimits.resourcesPerKindMax)
             throw Status(Refusal(code: .limitExceeded, message: message))
@@ -176,6 +135,18 @@ struct NamedSource: Sendable {
                     to: context.caller.authority
                 ) { context.scheduledTime($0, of: self.owner) }
         }
+    }
+
+    /// Names the lost schedules whose edits return with the changes of some objects.
+    func warnings(aboutWriting objects: @autoclosure () -> Set<ChangedObject>) -> [Phrase] {
+        guard !self.resent.isEmpty, case let written = objects() else { return [] }
+        return Dictionary(grouping: self.resent.filter { written.contains($0.key) }, by: \.value)
+            .sorted { $0.key < $1.key }.map { set, own in
+                .sendsScheduleAgain(
+                    set,
+                    FileTexts.printable(Set(own.map(\.key.subject)).firstNames)
+                )
+            }
     }
 
     /// Names the waiting changes of others that will turn on a flag which the files turn off once more.
@@ -250,6 +221,13 @@ struct NamedSource: Sendable {
         }
         let isWaiting = [.proposed, .scheduled].contains(ChangeSet.State(rawValue: answer.state))
         let waiting = isWaiting ? answer.id : nil
+        // A job reads the state to learn that somebody must approve.
+        if answer.state == ChangeResponse.unchanged, let id = successors.values.min(),
+            let set = try await context.host.state().changeSet(id, of: self.owner)?.set,
+            set.state == .proposed
+        {
+            answer.complete(with: set)
+        }
         let entries = try await context.host.compute(.plan(of: self.owner)) {
             [successors] () throws(Status) in
             var entries: [[ResourceEdit]] = []
@@ -286,34 +264,5 @@ extension ApplyRequest {
         guard self.format <= format else { throw .formatTooLow }
         guard !self.isImport, self.system.isEmpty else { throw .invalid(.importHasNoSource) }
         if let problem = Self.problem(ofSourceName: self.sourceName) { throw .invalid(problem) }
-    }
-}
-
-extension ChangeConflict {
-    /// Whether it is the edit of a list or the end of another schedule, which is no decision against the set.
-    fileprivate var isAboutOtherEdit: Bool {
-        [ChangedObject.Kind.segment.rawValue, ChangeSet.kind].contains(self.kind)
-    }
-
-    fileprivate func isAbout(_ object: ChangedObject) -> Bool {
-        object == ChangedObject(.flag, self.subject, in: self.environment)
-            && self.kind == object.kind.rawValue
-    }
-
-    /// Whether somebody has set this field of a flag after the set was submitted.
-    fileprivate func sets(_ field: Flag.Field?, of object: ChangedObject) -> Bool {
-        self.isAbout(object) && self.fields.contains { $0 == field?.rawValue }
-    }
-
-    /// The same, or whether they have rolled the flag back.
-    fileprivate func overrules(_ field: Flag.Field?, of object: ChangedObject) -> Bool {
-        self.isAbout(object) && self.isRollback || self.sets(field, of: object)
-    }
-}
-
-extension ChangeSet {
-    /// Whether it was for a time, and will not run.
-    fileprivate var isLostSchedule: Bool {
-        self.at != nil && ([.cancelled, .failed].contains(self.state) || self.conflict != nil)
     }
 }

@@ -1,3 +1,4 @@
+internal import Advice
 internal import BanderaClientProtocol
 internal import BanderaReleases
 internal import Declarative
@@ -14,7 +15,7 @@ struct Protection: Sendable {
         case takenBack(Revision, fields: [String])
     }
 
-    let doubts: [ChangedObject: Doubt]
+    private let doubts: [ChangedObject: Doubt]
     /// The fields and overrides that stay as a whole.
     private(set) var causes: DriftCauses
     private var stops: [ChangedObject: StopSearch]
@@ -51,8 +52,8 @@ struct Protection: Sendable {
         self.causes = self.adding { !$0.isInList }
     }
 
-    /// The causes of some differences for a caller who can only leave whole lists.
-    func wholeCauses(of differences: [ObjectChange]) -> DriftCauses {
+    /// The lists in which some differences make an edit that is scheduled.
+    func scheduledEdits(in differences: [ObjectChange]) -> DriftCauses {
         var early: DriftCauses = [:]
         for change in differences where self.causes[change.object]?[ObjectFields.existence] == nil {
             var causes = self.awaited.causes(of: change)
@@ -63,6 +64,11 @@ struct Protection: Sendable {
             }
             early[change.object] = causes.isEmpty ? nil : causes
         }
+        return early
+    }
+
+    /// The causes of some differences for a caller who can only leave whole lists.
+    func wholeCauses(of differences: [ObjectChange]) -> DriftCauses {
         let lists = self.segments.mapValues { search in
             Dictionary(
                 uniqueKeysWithValues: search.found.map {
@@ -70,9 +76,29 @@ struct Protection: Sendable {
                 }
             )
         }
-        return [lists, early].reduce(self.adding(\.isInList)) { all, more in
-            all.merging(more) { $0.merging($1) { first, _ in first } }
+        return self.adding(\.isInList).adding(lists).adding(self.scheduledEdits(in: differences))
+    }
+
+    /// The warnings about the differences that only a source could decide, if files write some objects.
+    func warnings(aboutWriting objects: @autoclosure () -> Set<ChangedObject>) -> [String] {
+        guard !self.doubts.isEmpty else { return [] }
+        let written = objects()
+        let warnings = self.doubts.compactMap { object, doubt -> Phrase? in
+            switch doubt {
+            case .created(let set, let at, let fields):
+                guard object == object.shown else { return nil }
+                return .createsOtherwise(
+                    set,
+                    object.phrase(naming: fields),
+                    at.rfc3339,
+                    Phrase.cancelCommand(set)
+                )
+            case .takenBack(let revision, let fields):
+                guard written.contains(object.shown) else { return nil }
+                return .writesTakenBack(object.shown.phrase(naming: fields), revision)
+            }
         }
+        return Set(warnings.map(\.english)).sorted()
     }
 
     /// The differences that would end an "off", by the object that people see.
@@ -85,7 +111,7 @@ struct Protection: Sendable {
                 offs[search.whole, default: [:]][name] = .turnedOff(found.revision)
             }
         }
-        return offs.merging(self.causes) { $0.merging($1) { first, _ in first } }
+        return offs.adding(self.causes)
     }
 
     /// The rest beside a source, which knows its schedules, and removes only its own segments.
@@ -168,7 +194,7 @@ struct Protection: Sendable {
 
     private func adding(_ isCounted: (FlagStop) -> Bool) -> DriftCauses {
         let stopped = self.stops.mapValues { $0.causes(of: isCounted) }.filter { !$1.isEmpty }
-        return self.causes.merging(stopped) { $0.merging($1) { first, _ in first } }
+        return self.causes.adding(stopped)
     }
 }
 

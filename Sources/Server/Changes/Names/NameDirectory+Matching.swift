@@ -1,3 +1,5 @@
+internal import Advice
+internal import BanderaWire
 internal import FlagStore
 package import Flags
 internal import Service
@@ -8,6 +10,8 @@ package enum NameMatch: Equatable, Sendable {
     case id
     /// The name of exactly one object, or its ID in another letter case.
     case name(of: NamedValue)
+    /// The name of several objects, with the first of them by ID.
+    case shared(by: [NamedValue])
     case unknown(nearest: NamedValue?)
 }
 
@@ -49,12 +53,15 @@ extension NameDirectory {
                 )
             } else if all.count == 1 {
                 matches[text] = .name(of: all[0])
+            } else if all.count > 1 {
+                let first = all.sorted { $0.id < $1.id }.prefix(ChangeLimits.suggestionsMax)
+                matches[text] = .shared(by: Array(first))
             } else {
                 // New roles are normal, and so is everything of a kind that is kept elsewhere.
                 if isRecorded, hasObjects || kind == .region {
                     matches[text] = .unknown(nearest: nil)
                 }
-                if all.isEmpty, guesses { unknown.append(text) }
+                if guesses { unknown.append(text) }
             }
         }
         for (text, value) in self.nearest(to: unknown, kind) {
@@ -68,6 +75,15 @@ extension NameDirectory {
         guard let kind else { return texts }
         return zip(texts, self.match(texts, kind, guesses: false)).map { text, match in
             if case .name(let value) = match { value.id } else { text }
+        }
+    }
+
+    /// Refuses a name that several objects have: as an ID, it would match nobody.
+    func refuseSharedNames(among texts: [String], _ kind: NameKind?) throws(Status) {
+        guard let kind else { return }
+        for case (let text, .shared(let all)) in zip(texts, self.match(texts, kind, guesses: false))
+        {
+            throw .invalid(.nameIsShared(TextRules.abridged(text), all.shortList(\.id)))
         }
     }
 

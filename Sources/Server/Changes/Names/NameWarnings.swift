@@ -1,3 +1,4 @@
+internal import Advice
 internal import FlagStore
 internal import Flags
 
@@ -46,6 +47,7 @@ extension FlagStore {
                     switch match {
                     case .name(let value), .unknown(let value?):
                         .nearestField(entry(organization, text), value.id)
+                    case .shared(let all): .nameIsShared(text, all.shortList(\.id))
                     default: entry(organization, text)
                     }
                 }

@@ -263,16 +263,13 @@ extension WriteRequest {
     /// Compares its basis with today's object: the log does not get that far if the write needs an earlier schedule.
     fileprivate func checkBasis(in store: FlagStore) throws(Status) {
         guard case let object = self.part.object, let place = self.part.place else { return }
-        let flag = object.kind == .flag ? store.flag(place, FlagKey(object.subject))?.flag : nil
-        switch object.kind {
-        case .flag where flag == nil || self.command.isBasedOnFlag: break
-        case .segment where store.segment(place, object.subject) == nil: break
-        default: return
-        }
-        try ChangeTerms(basedOn: self.basedOn).checkBasis(
-            of: object.phrase,
-            changedAt: flag?.revision,
-            by: flag?.updatedBy ?? ""
-        )
+        let isCompared =
+            switch object.kind {
+            case .flag:
+                self.command.isBasedOnFlag || store.flag(place, FlagKey(object.subject)) == nil
+            case .segment: store.segment(place, object.subject) == nil
+            default: false
+            }
+        if isCompared { try store.checkBasis(self.basedOn, of: object, in: place.organization) }
     }
 }

@@ -160,7 +160,8 @@ extension ChangePlan {
             }
             self.warn(row.warnings(causedBy: write.command, at: self.at ?? row.after.updatedAt))
             // The other operations keep or name the exceptions themselves.
-            if ["", FilePlan.source].contains(self.source), case .updateFlag = write.command,
+            let isUpdate = if case .updateFlag = write.command { true } else { false }
+            if ["", FilePlan.source].contains(self.source), isUpdate || write.command.isRestore,
                 let lost = row.before.map(row.after.exceptions(lostSince:)), !lost.isEmpty
             {
                 self.warn([.exceptionsEnd(row.after.key, row.environment, lost.phrase { $1 })])

@@ -86,19 +86,29 @@ struct ListWarnings {
         }
     }
 
-    /// The scheduled block that a switch goes ahead of.
+    /// The blocked IDs that a switch names, and the scheduled block that it goes ahead of.
     private func passedBlocks() -> [Phrase] {
-        lazy var all = self.flags.flatMap { flag -> [(FlagKey, SegmentBypass)] in
+        var named: [Phrase] = []
+        let all = self.flags.flatMap { flag -> [(FlagKey, SegmentBypass)] in
             guard let reach = self.reach(of: flag.key) else { return [] }
-            return SegmentBypass.all(from: .init(of: flag, in: self.segments.base), to: reach)
-                .filter { $0.lead != nil }.map { (flag.key, $0) }
+            let before = SegmentReach(of: flag, in: self.segments.base)
+            let leads = SegmentBypass.all(from: before, to: reach).filter { $0.lead != nil }
+            for key in leads.map(\.key) {
+                let blocked = self.segments.ids(of: key)
+                    .subtracting(self.segments.entries(.excluded, of: key))
+                let ahead = reach.ids(passing: key, among: blocked)
+                guard let ids = ahead.subtracting(before.ids(passing: key, among: ahead)).names
+                else { continue }
+                named.append(.switchPassesBlock(flag.key, ids, key))
+            }
+            return leads.map { (flag.key, $0) }
         }
         let found = self.store.passedSchedule(
             in: self.place,
             after: nil,
             passing: (self.segments, all)
         )
-        return found.map { [.passesScheduledBlock($0.flag, $0.set, $0.segment)] } ?? []
+        return named + (found.map { [.passesScheduledBlock($0.flag, $0.set, $0.segment)] } ?? [])
     }
 
     /// The IDs for which a changed flag no longer follows one of its segments.

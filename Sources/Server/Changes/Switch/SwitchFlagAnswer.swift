@@ -4,7 +4,7 @@ internal import BanderaReleases
 package import BanderaWire
 internal import Declarative
 internal import FlagStore
-internal import Flags
+package import Flags
 internal import Ledger
 internal import Merging
 internal import Service
@@ -16,17 +16,14 @@ extension SwitchFlagRequest: ChangeSetRequest {
 
     package var readsRecords: Bool { self.isOn }
 
-    package var takesBasis: Bool { true }
+    package var subject: ChangedObject? {
+        ChangedObject(.flag, self.key.rawValue, in: self.environment)
+    }
 
     package func draft(in present: PlanningContext) throws(Status) -> ChangeDraft {
         let place = try present.readable(self.environment, of: self.organization)
-        if let known = try present.liveFlag(self.key, in: place) {
-            try self.terms.checkBasis(
-                of: Phrase.flag(self.key),
-                changedAt: known.revision,
-                by: known.updatedBy
-            )
-        }
+        // A schedule can bring it back from the archive, but need not run.
+        _ = try present.liveFlag(self.key, in: place)
         let context = try present.anticipating(self.terms, of: self.organization)
         guard let flag = try context.liveFlag(self.key, in: place),
             let view = context.store.view(of: place)
@@ -117,6 +114,7 @@ extension SwitchFlagRequest: ChangeSetRequest {
         if self.isOn, !self.isExclusive {
             draft.warnings += wording.warnings(aboutNamedStopsOf: switches, results, in: wanted)
         }
+        if self.isOn { draft.warnings += wording.warnings(aboutExceptionsLostIn: wanted) }
         if isAlone { draft.warnings += wording.warnings(aboutGroupsLostIn: wanted) }
         if !self.isOn, self.namesUsers {
             draft.warnings += wording.warnings(aboutRowsLostIn: wanted)
@@ -125,6 +123,11 @@ extension SwitchFlagRequest: ChangeSetRequest {
         }
         if !self.isOn, self.terms.at.isEmpty {
             draft.reminders = wording.warnings(aboutRepeated: switches, in: present.store)
+            if switches.isEmpty {
+                draft.reminders.merge(wording.warnings(aboutRolloutsIn: present.store)) { own, _ in
+                    own
+                }
+            }
         }
         if let id = self.users.first(where: { $0.contains(" ") || $0.contains(";") }) {
             draft.warnings.append(.isOneUser(TextRules.quoted(id)))
@@ -214,6 +217,9 @@ extension SwitchFlagRequest: ChangeSetRequest {
         for index in condition.indices {
             if condition[index].comparison == .isIn {
                 condition[index].replaceNames { directory.ids(for: $1, $0) }
+                for (kind, texts) in self.removesException ? [:] : condition[index].namedValues {
+                    try directory.refuseSharedNames(among: texts.sorted(), kind)
+                }
             }
             var seen: Set<Value> = []
             condition[index].values.removeAll { !seen.insert($0).inserted }

@@ -24,6 +24,18 @@ extension SwitchWording {
         return warnings
     }
 
+    /// Warnings about the waiting changes that raise the rollout of a flag which is turned off, and leave it off.
+    func warnings(aboutRolloutsIn store: FlagStore) -> [Revision: Phrase] {
+        var (warnings, flag) = ([Revision: Phrase](), self.flag)
+        flag.enabled = false
+        for (id, isProposed, _, result) in store.waitingResults(for: flag, in: self.place)
+        where !result.enabled && result.rollout > flag.rollout {
+            let stop = isProposed ? Phrase.rejectCommand(id, self.place) : .cancelCommand(id)
+            warnings[id] = .raisesRolloutLater(id, flag.key, result.rollout, stop)
+        }
+        return warnings
+    }
+
     /// The warning about the exceptions that it had already, which the sentence about the new ones omits.
     func warnings(aboutEarlierStopsOf switches: [FlagSwitch], in wanted: Flag) -> [Phrase] {
         let rows = self.repeated(by: switches).map(RecipientRow.init(excepting:))
@@ -118,6 +130,12 @@ extension SwitchWording {
                 self.list([row].recipientRows(of: self.flag))
             )
         }
+    }
+
+    /// The warning about the exceptions that `on` ends, which a colleague can have made.
+    func warnings(aboutExceptionsLostIn wanted: Flag) -> [Phrase] {
+        let lost = wanted.exceptions(lostSince: self.flag)
+        return lost.isEmpty ? [] : [.exceptionsEnd(wanted.key, self.place, self.list(lost))]
     }
 
     /// The warning about the shares that a flag had while it was off, and that naming users ends.

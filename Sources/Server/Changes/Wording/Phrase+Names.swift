@@ -9,6 +9,10 @@ extension Phrase {
         en: "organization {0} has no plan with the ID '{1}'",
         es: "la organización {0} no tiene un plan con el ID «{1}»"
     )
+    static let nameIsShared = Phrase(
+        en: "'{0}' is no ID, and several have that name: use one of {1}",
+        es: "«{0}» no es un ID, y hay varios con ese nombre: usa uno de estos: {1}"
+    )
     static let countryAsRegion = Phrase(
         en: "no company of {0} has the region '{1}'",
         es: "ninguna empresa de {0} tiene la región «{1}»"

@@ -108,9 +108,9 @@ extension Phrase {
     )
     static let promotesEarly = Phrase(
         en:
-            "this is early for what change set {0} was to promote at {1}: it is served now; to keep that time, use --at",
+            "change set {0} promotes the same flag at {1}, and this promotion does not wait for it; to keep that time, use --at",
         es:
-            "esto adelanta lo que el conjunto de cambios {0} iba a promover el {1}: se sirve ahora; para conservar esa hora, usa --at"
+            "el conjunto de cambios {0} promueve el mismo flag el {1}, y esta promoción no lo espera; para conservar esa hora, usa --at"
     )
     static let promotionPassesBlock = Phrase(
         en:

@@ -88,6 +88,10 @@ extension Phrase {
         en: "change set {0} will still remove {1} {2}; to stop it: {3}",
         es: "el conjunto de cambios {0} aún quitará {1} {2}; para detenerlo: {3}"
     )
+    static let setExcludesID = Phrase(
+        en: "change set {0} will still exclude {1} {2}; to stop it: {3}",
+        es: "el conjunto de cambios {0} aún excluirá {1} {2}; para detenerlo: {3}"
+    )
     static let atTime = Phrase(en: "at {0}", es: "el {0}")
     static let afterApproval = Phrase(en: "once it is approved", es: "cuando se apruebe")
     static let withOtherIDs = Phrase(
@@ -123,6 +127,10 @@ extension Phrase {
         es:
             "el flag {0} sigue encendido para {1}, porque los nombra antes del segmento {2}"
     )
+    static let switchPassesBlock = Phrase(
+        en: "this gives flag {0} to {1}, whom segment {2} has kept from it",
+        es: "esto da el flag {0} a {1}, a quienes el segmento {2} dejaba fuera"
+    )
     static let othersPass = Phrase(
         en:
             "flag {0} stays on for {1}, also where segment {2} matches",
@@ -145,9 +153,9 @@ extension Phrase {
     )
     static let exclusionsStay = Phrase(
         en:
-            "segment {0} still excludes {1}: to end that, add them by name, without a file or --only",
+            "segment {0} still excludes {1}: to end that, add them by name, without --only (over HTTP: ?ids=…)",
         es:
-            "el segmento {0} sigue excluyendo a {1}: para terminar eso, agrégalos por nombre, sin archivo ni --only"
+            "el segmento {0} sigue excluyendo a {1}: para terminar eso, agrégalos por nombre, sin --only (por HTTP: ?ids=…)"
     )
     static let namedIDsStay = Phrase(
         en: "flag {0} stays on for {1}, because it also names them outside segment {2}",

@@ -168,6 +168,12 @@ extension Phrase {
         en: "change set {0} will still turn flag {1} on at {2}; to stop it: {3}",
         es: "el conjunto de cambios {0} aún encenderá el flag {1} el {2}; para detenerlo: {3}"
     )
+    static let raisesRolloutLater = Phrase(
+        en:
+            "change set {0} will still raise the rollout of flag {1} to {2} %, which counts once it is on again; to stop it: {3}",
+        es:
+            "el conjunto de cambios {0} aún subirá el rollout del flag {1} al {2} %, que valdrá cuando se encienda de nuevo; para detenerlo: {3}"
+    )
     static let turnsOnLater = Phrase(
         en: "proposal {0} will still turn flag {1} on once it is approved; to stop it: {2}",
         es:

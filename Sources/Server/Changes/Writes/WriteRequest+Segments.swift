@@ -47,11 +47,14 @@ extension WriteRequest {
         } else if case .putSegment(_, let segment) = wanted, let copy = segment.copying(lookup) {
             wanted = .putSegment(place, copy)
         }
-        try ChangeTerms(basedOn: self.basedOn).checkBasis(
-            of: Phrase.segment(key),
-            changedAt: replaced?.revision,
-            by: replaced?.updatedBy ?? ""
-        )
+        try Status.refusing { () throws(Refusal) in
+            try FlagStore.checkBase(
+                self.basedOn,
+                .segment(key),
+                changedAt: replaced?.revision,
+                by: replaced?.updatedBy ?? ""
+            )
+        }
         let parts: [ChangePart]
         do {
             parts = try ChangePart(wanted, basedOn: lookup(key)?.revision).divided(lookup)

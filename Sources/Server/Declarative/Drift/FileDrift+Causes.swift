@@ -33,6 +33,9 @@ package enum DriftCause: Hashable, Sendable {
 
     var isStop: Bool { if case .turnedOff = self { true } else { false } }
 
+    /// Whether it is a rollback or an undo.
+    package var isRollback: Bool { if case .rollback = self { true } else { false } }
+
     /// Whether it is a schedule.
     package var isSchedule: Bool { if case .scheduled = self { true } else { false } }
 
@@ -47,6 +50,20 @@ package enum DriftCause: Hashable, Sendable {
 
 /// The causes of drift, by object and by the names of `ObjectFields`.
 package typealias DriftCauses = [ChangedObject: [String: DriftCause]]
+
+extension DriftCauses {
+    /// The causes, and others for the fields that have none.
+    package func adding(_ others: DriftCauses) -> DriftCauses {
+        self.merging(others) { $0.merging($1) { first, _ in first } }
+    }
+
+    /// The causes with each segment in place of its parts.
+    package var shown: DriftCauses {
+        DriftCauses(self.sorted { $0.key.subject < $1.key.subject }.map { ($0.shown, $1) }) {
+            $0.merging($1) { first, _ in first }
+        }
+    }
+}
 
 extension FileDrift {
     /// One entry for each object and cause, sorted.
@@ -113,17 +130,22 @@ extension FileDrift {
 
     /// The warning about it.
     ///
-    /// - Parameter stops: the fields whose differences would end an "off".
-    func warning(in current: CurrentState, stops: [String: DriftCause]) -> Phrase {
-        let revisions = self.fields.compactMap { stops[$0] }.filter(\.isStop).map(
-            \.inAnswers.revision
-        )
+    /// - Parameter reasons: the fields whose differences would end an "off", or make a scheduled edit.
+    func warning(in current: CurrentState, reasons: [String: DriftCause]) -> Phrase {
+        let own = self.fields.compactMap { reasons[$0] }
+        let revisions = own.filter(\.isStop).map(\.inAnswers.revision)
+        let schedule = own.first(where: \.isSchedule)?.inAnswers.revision
         let naming = { (advice: Phrase) in revisions.max().map { .endsStop(advice, $0) } ?? advice }
         let place = try? EnvironmentID(parsing: self.environment)
         let isRolledBack =
             self.object.kind == .flag && self.fields.contains(Flag.Field.status.rawValue)
             && place.flatMap { current.flags[$0]?[FlagKey(self.subject)] }?.status == .rolledBack
         let subject = self.object.phrase(naming: self.fields)
+        if let schedule, revisions.isEmpty, !isRolledBack,
+            [.merged, .unchanged].contains(self.knownCause)
+        {
+            return .driftAwaitsSchedule(subject, schedule)
+        }
         return switch self.knownCause {
         case .merged:
             self.fields.isEmpty ? .editedListStays(subject) : naming(.driftInList(subject))

@@ -21,6 +21,8 @@ struct ObjectMerge {
     private let object: ChangedObject
     private let file: ObjectFields
     private let base: SourceRecord?
+    /// The revision at which `base` was written.
+    private let recorded: Revision
     private let change: ObjectChange?
     private let overwrites: Bool
     /// Whether the files are proposed or scheduled.
@@ -44,6 +46,7 @@ struct ObjectMerge {
         _ object: ChangedObject,
         in file: ObjectFields,
         after base: SourceRecord?,
+        recordedAt recorded: Revision,
         change: ObjectChange?,
         of flag: Flag?,
         view: FlagView?,
@@ -55,7 +58,7 @@ struct ObjectMerge {
     ) {
         (self.object, self.file, self.base, self.change) = (object, file, base, change)
         self.overwrites = request.overwrites
-        self.schedules = schedules
+        (self.schedules, self.recorded) = (schedules, recorded)
         self.waits = request.terms.isProposal || !request.terms.at.isEmpty
         // Files without an audience do not differ from a flag whose rules store their last one.
         let endsAudience =
@@ -191,10 +194,17 @@ struct ObjectMerge {
                 cause = cause ?? .unchanged
             } else if !isWhole {
                 // A new value is a decision after a rollback; one that is scheduled only anticipates the schedule.
-                // Files end only an "off" that they have had; a merge keeps those in lists.
-                let isUnseenStop =
-                    cause?.isStop == true && present != settled && !ObjectFields.isList(name)
-                if cause?.isSchedule != true, !isUnseenStop { cause = nil }
+                // Files end only an "off" that they have had since; a merge keeps those in lists.
+                if case .turnedOff(let revision) = cause, !ObjectFields.isList(name) {
+                    if present == settled, revision <= self.recorded {
+                        cause = nil
+                        self.warnings.append(
+                            .filesEndStop(self.object.phrase(naming: [name]), revision)
+                        )
+                    }
+                } else if cause?.isSchedule != true {
+                    cause = nil
+                }
                 if cause == nil, name == Self.rollout, movesOtherShare {
                     // The record keeps the old value, so that the edit stays owed.
                     (cause, self.record.hashes[key]) = (.unchanged, base.hashes[key])

@@ -296,11 +296,13 @@ package struct SourceMerge: Sendable {
         let id = SourceRecord.name(of: object)
         let base = self.own(id)
         let last = base ?? self.adoption(of: object, in: file, change)
+        let recorded = self.resources[id]?.map(\.revision).max()
         func compared(in view: FlagView?) -> ObjectMerge {
             ObjectMerge(
                 object,
                 in: file,
                 after: last,
+                recordedAt: recorded ?? .zero,
                 change: change,
                 of: flag,
                 view: view,
@@ -329,7 +331,7 @@ package struct SourceMerge: Sendable {
             record.begin(at: flag, writing: merge.written, in: FileForm(of: file))
         }
         // A record without an export is at least as new as those before its last write.
-        let seen = base.flatMap { $0.exported ?? self.resources[id]?.map(\.revision).max() }
+        let seen = base.flatMap { $0.exported ?? recorded }
         if let revision = self.exportRevisions[object], revision > seen ?? .zero {
             record.exported = revision
             if base != nil { self.newlyExported.insert(object) }

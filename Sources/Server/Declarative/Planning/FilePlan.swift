@@ -16,7 +16,7 @@ package struct FilePlan: Sendable {
     /// The differences that no step writes.
     package private(set) var drift: [FileDrift] = []
     /// The warnings that concern files; the plan of the change set has all others.
-    package private(set) var warnings: [String]
+    package var warnings: [String]
 
     /// Plans a step for every difference; `keeping` completes the plan.
     package init(
@@ -83,13 +83,13 @@ package struct FilePlan: Sendable {
     ///
     /// - Parameters:
     ///   - merged: the documents of the flags and segments that have their drift already.
-    ///   - stops: the differences that would end an "off", whichever cause their drift has.
+    ///   - reasons: the differences that would end an "off" or make a scheduled edit, whichever cause their drift has.
     ///   - amend: gives the flag of a step the drift within its lists, and returns that.
     ///   - amendSegment: the same for a segment.
     package func keeping(
         _ drift: [String: [FileDrift]],
         merged: [ChangedObject: Value] = [:],
-        stops: DriftCauses = [:],
+        reasons: DriftCauses = [:],
         amend: (ApplyStep, inout FlagDefinition) -> [FileDrift] = { _, _ in [] },
         amendSegment: (ApplyStep, inout SegmentDefinition) -> [FileDrift] = { _, _ in [] }
     ) throws(FileFailure) -> FilePlan {
@@ -113,7 +113,7 @@ package struct FilePlan: Sendable {
                 try ImportMerge.detaching(before: plan.steps, in: self.current) + plan.steps
         }
         plan.warnings += plan.drift.map {
-            $0.warning(in: self.current, stops: stops[$0.object] ?? [:]).english
+            $0.warning(in: self.current, reasons: reasons[$0.object] ?? [:]).english
         }
         plan.warnings += ApplyWarnings.missing(in: plan.steps, from: self.current)
         plan.warnings += ApplyWarnings.ignored(self.desired, self.current)

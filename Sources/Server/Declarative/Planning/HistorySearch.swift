@@ -54,10 +54,15 @@ package struct HistorySearch: Sendable {
 
     /// Takes the rows that `next` asked for.
     ///
-    /// - Parameter isScheduled: whether a schedule has made a revision, which counts also if it is the caller's.
-    package mutating func take(_ rows: [AuditRow], isScheduled: (Revision) -> Bool = { _ in false })
-    {
+    /// - Parameter sets: the organization's; the changes of a schedule count also if it is the caller's.
+    package mutating func take(_ rows: [AuditRow], among sets: [ChangeSet]) {
         guard var request = self.requests.popLast(), let last = rows.last else { return }
+        let schedules = sets.filter {
+            $0.state == .applied && $0.at != nil && $0.source != FilePlan.source
+        }
+        let isScheduled = { (revision: Revision) in
+            schedules.contains { ($0.firstRevision...$0.revision).contains(revision) }
+        }
         var isFound = false
         for row in rows
         where !Principal(row.actor).actor.isSame(as: self.caller) || isScheduled(row.revision) {

@@ -27,9 +27,20 @@ extension Phrase {
     )
     static let setHasNotRun = Phrase(
         en:
-            "the files sent {0} in change set {1}, which has not run; to schedule it again, send the same files with another --at, or, if a change of that flag stopped it, revert your commit and make it again; to write only that object now, use overwrite with a file that has no other",
+            "the files sent {0} in change set {1}, which has not run; to schedule it again, send the same files with another --at, or, if a change of that flag stopped it or you have scheduled other files since, revert your commit and make it again; to write only that object now, use overwrite with a file that has no other",
         es:
-            "los archivos enviaron {0} en el conjunto de cambios {1}, que no se ejecutó; para programarlo de nuevo, envía los mismos archivos con otro --at o, si un cambio de ese flag lo detuvo, revierte tu commit y repítelo; para escribir ahora solo ese objeto, usa overwrite con un archivo que no tenga otros"
+            "los archivos enviaron {0} en el conjunto de cambios {1}, que no se ejecutó; para programarlo de nuevo, envía los mismos archivos con otro --at o, si un cambio de ese flag lo detuvo o programaste otros archivos después, revierte tu commit y repítelo; para escribir ahora solo ese objeto, usa overwrite con un archivo que no tenga otros"
+    )
+    /// The warning about the edits of a lost schedule that return.
+    package static let sendsScheduleAgain = Phrase(
+        en:
+            "change set {0} was cancelled or stopped, and these files send edits of it again: {1}",
+        es:
+            "el conjunto de cambios {0} se canceló o se detuvo, y estos archivos envían de nuevo cambios suyos: {1}"
+    )
+    static let filesEndStop = Phrase(
+        en: "the files change {0}, which ends what revision {1} turned off",
+        es: "los archivos cambian {0}, lo que vuelve a encender lo que apagó la revisión {1}"
     )
     static let driftOfRollback = Phrase(
         en:
@@ -76,6 +87,12 @@ extension Phrase {
             "drift in {0}: not applied, because change set {1} is scheduled to make this change; to make it earlier, use 'schedule move' or overwrite",
         es:
             "drift en {0}: no se aplica, porque el conjunto de cambios {1} tiene programado este cambio; para adelantarlo, usa 'schedule move' u overwrite"
+    )
+    static let driftAwaitsSchedule = Phrase(
+        en:
+            "drift in {0}: some edits of the files wait for change set {1}, and what others have changed stays; to make them earlier, use 'schedule move'",
+        es:
+            "drift en {0}: algunos cambios de los archivos esperan al conjunto de cambios {1}, y se conserva lo que otros cambiaron; para adelantarlos, usa 'schedule move'"
     )
     static let editIgnored = Phrase(
         en:

@@ -56,16 +56,21 @@ extension ClusterSession {
             cluster = try await self.clusterName()
             searches = all.searches(by: try await self.client.whoAmI().actor, in: cluster)
         }
-        let plan = try all.keeping(
-            request.overwrites ? [:] : try await self.drift(of: all, in: cluster)
+        var warnings: [String] = []
+        var plan = try all.keeping(
+            request.overwrites ? [:] : try await self.drift(of: all, in: cluster, &warnings)
         )
+        plan.warnings += warnings
         self.announce(plan.warnings, about: desired.merged.subject)
         return (plan, searches)
     }
 
     /// Asks a node which differences its rollbacks and schedules protect, by organization.
-    private func drift(of plan: FilePlan, in cluster: String?) async throws -> [String: [FileDrift]]
-    {
+    private func drift(
+        of plan: FilePlan,
+        in cluster: String?,
+        _ warnings: inout [String]
+    ) async throws -> [String: [FileDrift]] {
         var drift: [String: [FileDrift]] = [:]
         for owner in Set(plan.steps.map(\.organization)).sorted() {
             var request = ApplyRequest(
@@ -89,6 +94,7 @@ extension ClusterSession {
                     return drift
                 }
                 drift[owner, default: []] += answer.drift
+                warnings += answer.warnings.filter { !warnings.contains($0) }
             }
         }
         for (owner, stored) in drift {
@@ -106,10 +112,21 @@ extension ClusterSession {
     func check(_ plan: FilePlan, _ searches: [HistorySearch]) async throws {
         try ApplyPlan.checkRollbacks(in: plan.steps, from: plan.current)
         for var search in searches {
+            let sets = try await self.schedules(of: search.next?.organization ?? "")
             while let request = search.next {
-                search.take(try await self.client.audit(request).rows)
+                search.take(try await self.client.audit(request).rows, among: sets)
             }
             try search.check()
+        }
+    }
+
+    /// All schedules of an organization, also those that have run; a node of an earlier release has none.
+    private func schedules(of organization: String) async throws(BanderaError) -> [ChangeSet] {
+        var request = ChangeSetsRequest(organization: organization)
+        (request.scheduled, request.includeFinished) = (true, true)
+        do { return try await self.client.portions(request).changeSets } catch {
+            guard error.reason == .formatLevel else { throw error }
+            return []
         }
     }
 

@@ -135,7 +135,8 @@ struct ScheduleRendering {
     /// The line that counts the changes which are not shown, if there are any.
     private func rest(of response: ChangeResponse, after shown: Int) -> [String] {
         let rest = response.counts.reduce(0) { $0 + Int($1.count) } - shown
-        return rest > 0 ? ["and \(rest) more; in all: \(Self.text(response.counts))"] : []
+        let more = shown > 0 ? "and \(rest) more; " : ""
+        return rest > 0 ? ["\(more)in all: \(Self.text(response.counts))"] : []
     }
 
     private func sentence(_ response: ChangeResponse) -> String {

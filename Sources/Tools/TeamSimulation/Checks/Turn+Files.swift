@@ -158,8 +158,14 @@ extension Turn {
                 !old.mainPlans.isEmpty && !base.entry.plans.isEmpty
                 && old.mainPlans.symmetricDifference(entry.plans)
                     .isDisjoint(with: entry.plans.symmetricDifference(base.entry.plans))
+            // Among groups with one share, it does not matter which has git's new plans.
+            let isAdded =
+                Set(FlagGroups(new).groups.map(\.share)).count == 1
+                && entry.plans.isSuperset(of: base.entry.plans) && !new.groupPlans.contains([])
+                && Set(new.groupPlans.joined()) == entry.plans.union(old.groupPlans.joined())
             return self.expect(
-                new.groupPlans.contains(entry.plans) || isMade && new.mainPlans == old.mainPlans
+                new.groupPlans.contains(entry.plans) || isAdded
+                    || isMade && new.mainPlans == old.mainPlans
                     // Several groups can have them together.
                     || !new.groupPlans.contains([]) && Set(new.groupPlans.joined()) == entry.plans
                     || !isOwnGroup && (entry.plans.isEmpty || new.definition != old.definition),

@@ -91,7 +91,8 @@ extension APIRoute {
                 .word(verb),
             ],
             body: .none,
-            names: ["environment", "key", "column"] + (verb == "add" ? ["attribute", "only"] : [])
+            names: ["environment", "key", "column"]
+                + (verb == "add" ? ["attribute", "only", "ids"] : [])
                 + Self.terms
         ) { reader throws(FlagsError) in
             let environment = try reader.environment("environment")
@@ -99,6 +100,7 @@ extension APIRoute {
                 organization: environment.organization,
                 environment: environment.environment,
                 key: try reader.text("key"),
+                ids: try reader.text("ids", default: "").split(separator: ",").map { String($0) },
                 column: try reader.text("column", default: ""),
                 attribute: try reader.text("attribute", default: ""),
                 isRemoval: verb == "remove",

@@ -66,6 +66,13 @@ struct SuggestionRoute: PanelView {
                 let problem = self.say("“\(text)” is not an ID.", "«\(text)» no es un ID.")
                 return
                     "<p\(if: text == lines[index], " data-id=\"\(value.id)\"")>\(problem) \(self.offer(value))</p>"
+            case .shared(let all):
+                let problem = self.say(
+                    "Several are named “\(text)”.",
+                    "Hay varios con el nombre «\(text)»."
+                )
+                return
+                    "<p>\(problem) \(all.map(self.offer))</p>"
             case .unknown(let nearest):
                 let problem = self.say("Nothing matches “\(text)”.", "Nada coincide con «\(text)».")
                 return "<p>\(problem) \(nearest.map(self.offer) ?? "")</p>"
