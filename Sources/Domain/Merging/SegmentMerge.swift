@@ -6,7 +6,13 @@ package struct SegmentMerge {
     package private(set) var merged: SegmentDefinition
     package private(set) var overlap = EditOverlap.none
 
-    package init(mine: SegmentDefinition, theirs: SegmentDefinition, base: SegmentDefinition) {
+    /// - Parameter isCopy: whether my edit brings a whole list, whose new IDs stay out if they have excluded them.
+    package init(
+        mine: SegmentDefinition,
+        theirs: SegmentDefinition,
+        base: SegmentDefinition,
+        isCopy: Bool = false
+    ) {
         self.merged = theirs
         for field in [\SegmentDefinition.name, \.description, \.attribute]
         where mine[keyPath: field] != base[keyPath: field] {
@@ -34,6 +40,7 @@ package struct SegmentMerge {
                 .map { [$0.contains(id), $1.contains(id)] }
             // Its removal and its exclusion agree.
             if made[0] != made[1], !members.contains(id), stopped.contains(id) { continue }
+            if isCopy, made == [[true, false], [false, true]], stopped.contains(id) { continue }
             self.note(EditOverlap(made[0], made[1]))
         }
         // A rule has no ID, so two versions of one look like its removal by both.

@@ -45,6 +45,14 @@ extension IDList {
         .map(SheetColumn.folded).contains(SheetColumn.folded(heading))
     }
 
+    /// Whether it is one of companies, which some applications also take as their users.
+    package static func suggestsCompanies(_ heading: String) -> Bool {
+        Self.namesCompanies(heading)
+            || Self.rank(of: heading, among: ["company name", "nombre de empresa"]) != nil
+            || Self.isAccountID(heading)
+                && Self.rank(of: heading, among: Self.headings(for: "")) == nil
+    }
+
     /// Whether a heading mentions users.
     package static func namesUsers(_ heading: String) -> Bool {
         ["user", "usuario"].contains(where: heading.lowercased().contains)

@@ -68,7 +68,7 @@ extension ChangeSet {
     }
 
     /// The time of its first submission, before anybody moved it or took it over.
-    var plannedAt: Timestamp { self.firstCreatedAt ?? self.createdAt }
+    package var plannedAt: Timestamp { self.firstCreatedAt ?? self.createdAt }
 
     /// Whether it was planned on earlier schedules, before this one was added.
     func lacksResults(of earlier: ChangeSet) -> Bool {

@@ -109,7 +109,7 @@ struct WaitingMerge: Sendable {
                 guard let first = opposites.first else { return parts }
                 conflict.entry = first
                 if opposites.count < patch.count {
-                    let ids = IDSet(opposites)
+                    let ids = difference.passed(by: patch, among: opposites)
                     return parts.compactMap { $0.command.segmentPatch?.without(ids) }
                         .map { ChangePart($0.command) }
                 }
@@ -303,7 +303,7 @@ struct WaitingMerge: Sendable {
             let common = base.whole,
             self.budget.spend(on: own.included.count < other.included.count ? other : own)
         else { return nil }
-        let merge = SegmentMerge(mine: own, theirs: other, base: common)
+        let merge = SegmentMerge(mine: own, theirs: other, base: common, isCopy: set.isCopy)
         let added = merge.merged.included.count - other.included.count
         guard merge.overlap != .conflict,
             added <= 0 || count + added <= FlagsLimits.listedEntriesMax,

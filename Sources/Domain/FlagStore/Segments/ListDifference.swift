@@ -36,4 +36,14 @@ struct ListDifference: Sendable {
             self.excluded.contains($0) || self.left.contains($0) && !awaited.contains($0)
         } + patch.removed.filter { self.joined.contains($0) && !awaited.contains($0) }
     }
+
+    /// Those of them that it must leave out; an exclusion holds against an ID that only joins, and can be undone.
+    func passed(by patch: SegmentPatch, among opposites: [String]) -> IDSet {
+        let readmitted = IDSet(patch.readmitted)
+        return IDSet(
+            opposites.filter {
+                readmitted.contains($0) || self.left.contains($0) || self.joined.contains($0)
+            }
+        )
+    }
 }

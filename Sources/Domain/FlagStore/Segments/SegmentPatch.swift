@@ -94,7 +94,7 @@ extension SegmentPatch {
     }
 
     /// The patch without some IDs.
-    func without(_ ids: IDSet) -> SegmentPatch {
+    package func without(_ ids: IDSet) -> SegmentPatch {
         var patch = self
         for list in Self.lists { patch[keyPath: list].removeAll(where: ids.contains) }
         return patch

@@ -81,20 +81,18 @@ extension FlagStore {
             }
         }
         guard var objects = effects.objectsConcerned else { return added(about: nil) }
-        // A review also depends on the segments that its flags use, although it does not name them.
+        var lists: [ChangedObject] = []
         for case .segment(let place, let segment) in effects {
-            objects.formUnion(
-                self.flags(reachedFrom: [.segment(segment.key)], in: place).map {
-                    ChangedObject(.flag, $0.rawValue, in: place.environment)
-                }
-            )
+            lists.append(ChangedObject(.segment, segment.key, in: place.environment))
         }
         for stored in scheduled {
             let parts = stored.parts.prefix(ChangeSetLimits.forecastPartsMax)
             objects.formUnion(parts.flatMap(\.objectsRead))
-            let lists = parts.map(\.object).filter { $0.kind == .segment }
-            objects.formUnion(self.flags(dependingOn: lists, in: organization))
+            lists += parts.map(\.object).filter { $0.kind == .segment }
         }
+        // A set also depends on the segments of its flags, and on those beside its own, although it does not name them.
+        let flags = self.flags(dependingOn: lists, in: organization)
+        objects.formUnion(self.objects(usedBy: flags, in: organization))
         let found = added(about: objects)
         // Schedules of other objects can build on one that no longer runs.
         let stopsSchedule = (before.changeSets.claims[organization] ?? [:]).keys.contains {
