@@ -135,19 +135,7 @@ final class World {
     }
 
     private func send(_ call: Call, basedOn basis: UInt64? = nil) throws -> Answer {
-        let answer = try self.request(
-            call.method,
-            call.address,
-            call.body,
-            as: call.token,
-            basedOn: basis
-        )
-        // The journal follows the rest of an overruled schedule as a request of its own.
-        guard call.hasSource,
-            answer.mentions("change set \(answer.body["id"].text) replaces change")
-        else { return answer }
-        let own = answer.body.setting("state", to: "unchanged").setting("id", to: .null)
-        return Answer(status: answer.status, body: own)
+        try self.request(call.method, call.address, call.body, as: call.token, basedOn: basis)
     }
 
     private func request(

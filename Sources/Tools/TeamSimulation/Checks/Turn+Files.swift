@@ -36,11 +36,23 @@ extension Turn {
         }
     }
 
-    /// The same file without a time leaves the rollout and the testers to its schedule.
+    /// A file without a time leaves the rollout to the schedule of an earlier commit, and the same file also the testers.
     private func checkEarlyLaunch(by call: Call) {
         let id = FlagID.all[0]
         guard let old = self.before.flag(id), let new = self.after.flag(id), !old.isArchived else {
             return
+        }
+        if call.hasSource, let last = self.journal.files.launch, last.isTimed,
+            last.share == call.launchShare
+        {
+            let shares = [old, new].map {
+                FlagGroups($0).groups.filter(\.condition.isEmpty).map(\.share).max() ?? .none
+            }
+            self.expect(
+                shares[1] <= shares[0],
+                .earlyLaunch,
+                "a share of \(id) that was sent with a time came with a later commit"
+            )
         }
         for stored in self.before.store.schedules(of: FlagID.organization)
         where stored.set.state == .scheduled

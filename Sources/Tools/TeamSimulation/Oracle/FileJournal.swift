@@ -55,6 +55,8 @@ struct FileJournal {
     private(set) var takenBack: [FlagID: [Flag.Field: Set<Value>]] = [:]
     /// The highest rollout that the plans of a flag's last entry have had, if that was applied at once.
     private(set) var shares: [FlagID: RolloutPercentage] = [:]
+    /// The rollout in the source's last `LaunchFile`, and whether the commit that brought it had a time.
+    private(set) var launch: (share: Value, isTimed: Bool)?
     private var earlier: [FlagID: [Flag.Field: Set<Value>]] = [:]
 
     mutating func note(_ turn: Turn) {
@@ -87,6 +89,11 @@ struct FileJournal {
             self.shares[id] = max(share, flag.rollout)
         }
         guard let call = turn.call, let answer = turn.answer, answer.isSuccess else { return }
+        if call.isLaunch, call.hasSource,
+            call.launchShare != self.launch?.share || call.query.contains("overwrite")
+        {
+            self.launch = (call.launchShare, call.isScheduled)
+        }
         let set = UInt64(answer.body["id"].text).map { Revision($0) }
         if call.hasSource, call.query.contains("prune") {
             // The source forgets a flag that is gone from both its files and the cluster.

@@ -178,6 +178,9 @@ extension Call {
     /// Whether it applies the `LaunchFile`.
     var isLaunch: Bool { self.body["segments"] != .null && self.body["exported"] == .null }
 
+    /// The rollout in that file.
+    var launchShare: Value { self.body["flags"].items.first?["rollout_percentage"] ?? .null }
+
     /// The entries of a file from git, or of an import, by their flags.
     var entries: [FlagID: Value] {
         guard self.operation == .applyFile, self.body["exported"] == .null, !self.isLaunch else {
