@@ -9268,7 +9268,7 @@ static const cgrpc_file files[] = {
         "\014organization\030\001 \001(\011R\014organization\0224\012"
         "\007changes\030\002 \003(\0132\030.bandera.v1.WriteRequestB\000R\007changes\022-\012"
         "\005terms\030\003 \001(\0132\027.bandera.v1.ChangeTermsR\005terms\022\030\012"
-        "\006source\030\004 \001(\011B\000R\006source\042\257\004\012"
+        "\006source\030\004 \001(\011B\000R\006source\042\360\004\012"
         "\016ChangeResponse\022\034\012"
         "\010revision\030\001 \001(\004B\000R\010revision\022\024\012"
         "\005state\030\002 \001(\011R\005state\022\020\012"
@@ -9287,7 +9287,8 @@ static const cgrpc_file files[] = {
         "\007subject\030\015"
         " \001(\011B\000R\007subject\022-\012"
         "\005drift\030\024 \003(\0132\025.bandera.v1.FileDriftB\000R\005drift\022\032\012"
-        "\007summary\030\025 \001(\011B\000R\007summaryB\013\012"
+        "\007summary\030\025 \001(\011B\000R\007summary\022\077\012"
+        "\013rescheduled\030\026 \003(\0132\033.bandera.flags.v1.ChangeSetB\000R\013rescheduledB\013\012"
         "\011scheduled\042\374\001\012"
         "\014ObjectChange\022\026\012"
         "\006action\030\001 \001(\011R\006action\022\022\012"
@@ -9315,7 +9316,7 @@ static const cgrpc_file files[] = {
         "\010Transfer\022\033.bandera.v1.TransferRequest\032\034.bandera.v1.TransferResponse\042\000B\134\012"
         "\012"
         "bandera.v1B\014ChangesProtoP\001Z1bandera.example/proto/bandera/client/v1;banderav1\252\002\012"
-        "Bandera.V1J\261q\012"
+        "Bandera.V1J\262r\012"
         "N\012"
         "\001\014\022\003\000\000\000\032D Change sets: planned, and then made, proposed or scheduled as one.\012"
         "\012"
@@ -9918,6 +9919,9 @@ static const cgrpc_file files[] = {
         "e\012"
         "\004\004\026\002\016\022\003\000\000\000\032X After turning a flag on or off, or editing a segment, a sentence that says the result.\012"
         "\012"
+        "\177\012"
+        "\004\004\026\002\017\022\003\000\000\000\032r For `Apply`: the new sets with the rest of the schedules that the files have overruled. They can need approvals.\012"
+        "\012"
         "&\012"
         "\002\004\027\022\003\000\000\000\032\033 The change of one object.\012"
         "\012"
@@ -9942,7 +9946,7 @@ static const cgrpc_file files[] = {
         "M\012"
         "\004\004\027\002\006\022\003\000\000\000\032@ The object's revision after the change; 0 until it is applied.\012"
         "P\001b\006proto3",
-        21387,
+        21581,
     },
     {
         "bandera/client/v1/notifications.proto",

@@ -120,4 +120,44 @@ struct ExclusionTests {
         #expect(answer["warnings"].description.contains("still excludes"))
         #expect(try self.served() == ["a", "c", "d"])
     }
+
+    @Test(arguments: [false, true]) func aScheduledAccessWaitsBehindIt(isUndone: Bool) throws {
+        try self.admin.run("segment add pilots d e --at 1h")
+        let id = try self.admin.run("segment exclude pilots d")["id"]
+        if isUndone { try self.admin.run("undo \(id) --yes") }
+        self.admin.cluster.skip(.seconds(3_601))
+        #expect(try self.served().contains("d") == isUndone)
+    }
+
+    @Test(arguments: ["", "--at 1h"]) func scheduledFilesThatAddTheIDLeaveItExcluded(
+        at: String
+    ) throws {
+        try self.admin.command("apply -f - --at 2h", input: self.file(list: "pilots", "b, c, d"))
+        try self.admin.run("segment exclude pilots d \(at)")
+        self.admin.cluster.skip(.seconds(7_201))
+        #expect(try self.served() == ["b", "c"])
+    }
+
+    @Test(arguments: [[0, 1], [1, 0]]) func twoEditsOfOneTimeKeepTheirResultIfBothMove(
+        order: [Int]
+    ) throws {
+        let start = try self.admin.run("segment add pilots d e --at 2h")
+        self.admin.cluster.advance(by: .seconds(1))
+        let end = try self.admin.run("segment remove pilots d --at \(start["at"].string)")
+        let ids = order.map { [start, end][$0]["id"] }
+        let time = try self.admin.run("schedule move \(ids[0]) --at 1h")["at"].string
+        try self.admin.run("schedule move \(ids[1]) --at \(time)")
+        self.admin.cluster.skip(.seconds(3_601))
+        #expect(try self.admin.run("segment get pilots")["included"] == ["a", "b", "c", "e"])
+    }
+
+    @Test func theJSONOfASegmentCanBePutBack() throws {
+        let json = try self.admin.command("segment get pilots -o json").output
+        let file = try self.admin.cluster.write(
+            json.replacing(#""a""#, with: #""d""#),
+            to: "pilots.json"
+        )
+        try self.admin.run("segment put pilots -f", file)
+        #expect(try self.served() == ["b", "c", "d"])
+    }
 }

@@ -68,9 +68,9 @@ struct ReplacedLaunchTests {
         let id = try self.commit(["pay", "search"], "--propose --at 1h").json["change_set"]
         let reviewer = try self.admin.addMember("eva")
         try reviewer.run("proposal approve \(id) --yes")
-        let answer = try self.commit(["pay"], "--propose").json
-        #expect(answer["state"] == "proposed")
-        try reviewer.run("proposal approve \(answer["change_set"]) --yes")
+        let rest = try self.commit(["pay"], "--propose").json["rescheduled"][0]
+        #expect(rest["state"] == "proposed")
+        try reviewer.run("proposal approve \(rest["id"]) --yes")
         #expect(try self.served(after: 1) == ["pay"])
     }
 
@@ -89,5 +89,25 @@ struct ReplacedLaunchTests {
         try self.commit([])
         #expect(try self.commit(["pay"]).error.contains("which ends what revision"))
         #expect(try self.served() == ["pay"])
+    }
+
+    @Test func oneThatWasMovedAndCancelledCanBeSentAgain() throws {
+        let id = try self.commit(["pay"], "--at 1h").json["change_set"]
+        try self.admin.run(
+            "schedule cancel \(try self.admin.run("schedule move \(id) --at 2h")["id"])"
+        )
+        try self.commit(["pay"], "--at 3h")
+        #expect(try self.served(after: 2) == [])
+        #expect(try self.served(after: 1) == ["pay"])
+    }
+
+    @Test func aComparisonForALaterTimeKeepsTheEarlierOne() throws {
+        try self.commit(["pay"], "--at 1h")
+        let file = "flags: [{key: pay, status: active, enabled: true, rollout_percentage: 50}]"
+        let warnings = {
+            try self.job.outcome("diff -f - --source git \($0 as String)", input: file).error
+        }
+        #expect(try warnings("").contains("overrule"))
+        #expect(try !warnings("--at 2h").contains("overrule"))
     }
 }

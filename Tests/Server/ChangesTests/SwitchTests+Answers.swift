@@ -297,4 +297,10 @@ extension SwitchTests {
         )
         #expect(outcome.error.contains("compared with the user's ID"))
     }
+
+    @Test(arguments: ["id,name\nglobex,Globex", "org_id\n7", "globex\nana"])
+    func companiesInAListOfUsersAreNamed(file: String) throws {
+        let outcome = try self.admin.command("segment add block -f -", input: file)
+        #expect(outcome.error.contains("segment block lists users, but"))
+    }
 }

@@ -51,7 +51,6 @@ struct WaitingListTests {
 
     @Test(arguments: [
         ("add beta c d", ["add beta c", "remove beta c"], "c", ["a", "b", "d"]),
-        ("add beta c d", ["put beta --exclude c"], "c", ["a", "b", "d"]),
         ("remove beta a b", ["remove beta a", "add beta a"], "a", ["a"]),
         ("add beta c", ["add beta c", "remove beta c"], "c", ["a", "b"]),
     ])

@@ -499,6 +499,7 @@ extension ChangeResponse: JSONAnswer {
         if self.digest != "" { json.member("digest", self.digest) }
         if self.drift != [] { json.member("drift", self.drift) }
         if self.summary != "" { json.member("summary", self.summary) }
+        if self.rescheduled != [] { json.member("rescheduled", self.rescheduled) }
         json.endObject()
     }
 }

@@ -1904,6 +1904,10 @@ package struct ChangeResponse: Hashable, Sendable {
     package var drift: [FileDrift]
     /// After turning a flag on or off, or editing a segment, a sentence that says the result.
     package var summary: String
+    /// For `Apply`: the new sets with the rest of the schedules that the files have overruled.
+    ///
+    /// They can need approvals.
+    package var rescheduled: [ChangeSet]
 
     package init(
         revision: Revision,
@@ -1920,7 +1924,8 @@ package struct ChangeResponse: Hashable, Sendable {
         digest: String = "",
         subject: String = "",
         drift: [FileDrift] = [],
-        summary: String = ""
+        summary: String = "",
+        rescheduled: [ChangeSet] = []
     ) {
         self.revision = revision
         self.state = state
@@ -1937,6 +1942,7 @@ package struct ChangeResponse: Hashable, Sendable {
         self.subject = subject
         self.drift = drift
         self.summary = summary
+        self.rescheduled = rescheduled
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -1947,7 +1953,7 @@ package struct ChangeResponse: Hashable, Sendable {
             && lhs.effects == rhs.effects && lhs.rights == rhs.rights
             && lhs.approvals == rhs.approvals && lhs.digest.isSame(as: rhs.digest)
             && lhs.subject.isSame(as: rhs.subject) && lhs.drift == rhs.drift
-            && lhs.summary.isSame(as: rhs.summary)
+            && lhs.summary.isSame(as: rhs.summary) && lhs.rescheduled == rhs.rescheduled
     }
 }
 
@@ -1981,6 +1987,8 @@ extension ChangeResponse: WireStruct {
         message.n_drift = self.drift.count
         message.drift = arena.messages(self.drift)
         message.summary = arena.bytes(self.summary)
+        message.n_rescheduled = self.rescheduled.count
+        message.rescheduled = arena.messages(self.rescheduled)
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__ChangeResponse>) throws(WireError) {
@@ -2011,7 +2019,13 @@ extension ChangeResponse: WireStruct {
             digest: try raw.digest.identifier("digest"),
             subject: try raw.subject.text("subject"),
             drift: try readMessages(raw.n_drift, raw.drift, max: ListMax.fileDrift, "drift"),
-            summary: try raw.summary.text("summary")
+            summary: try raw.summary.text("summary"),
+            rescheduled: try readMessages(
+                raw.n_rescheduled,
+                raw.rescheduled,
+                max: ListMax.changeSet,
+                "rescheduled"
+            )
         )
     }
 }

@@ -81,8 +81,14 @@ extension EditSegmentRequest: ChangeSetRequest {
             draft.warnings.append(.addressesAsUsers)
         }
         if isOfCompanies { draft.warnings = [.listsCompanies(self.key)] }
-        if let list, segment.attribute.isEmpty, IDList.namesCompanies(list.heading) {
+        if let list, segment.attribute.isEmpty, IDList.suggestsCompanies(list.heading) {
             draft.warnings.append(.companiesAsUsers(self.key, list.heading))
+        } else if segment.attribute.isEmpty, !self.isRemoval,
+            !IDList.namesUsers(list?.heading ?? ""),
+            case let companies = names.companies(among: ids), !companies.isEmpty
+        {
+            let shown = companies.shortList { TextRules.abridged($0) }
+            draft.warnings.append(.companiesAmongUsers(self.key, shown))
         }
         if let list, attribute == "company", IDList.namesUsers(list.heading) {
             draft.warnings.append(.usersAsCompanies(self.key, list.heading))

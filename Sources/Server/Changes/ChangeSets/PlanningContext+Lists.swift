@@ -85,6 +85,23 @@ extension PlanningContext {
         }
     }
 
+    /// A patch for a time without the IDs that newer schedules of that time decide otherwise: it will run after them.
+    func yielding(
+        _ patch: SegmentPatch,
+        of set: ChangeSet,
+        at time: Timestamp
+    ) -> (patch: SegmentPatch, warnings: [Phrase]) {
+        var (rest, warnings) = (patch, [Phrase]())
+        for stored in self.store.schedules(of: set.organization, until: time)
+        where stored.set.at == time && stored.set.plannedAt > set.plannedAt {
+            let ids = SegmentPatch(stored.parts).map(rest.ids(opposing:)) ?? []
+            guard !ids.isEmpty, ids.count < rest.count else { continue }
+            rest = rest.without(IDSet(ids))
+            warnings.append(.yieldsToNewer(ids.shortList { TextRules.abridged($0) }, stored.set.id))
+        }
+        return (rest, warnings)
+    }
+
     /// Names the schedules that a patch passes on its way to another time, if they do the opposite.
     func warnings(
         aboutMoving patch: SegmentPatch,
@@ -92,17 +109,24 @@ extension PlanningContext {
         to time: Timestamp
     ) -> [Phrase] {
         guard set.at != nil else { return [] }
-        let (added, removed) = (IDSet(patch.added), IDSet(patch.removed + patch.excluded))
         return self.store.schedules(of: set.organization).compactMap { stored in
             guard stored.set.id != set.id, let at = stored.set.at,
-                stored.set.runsBefore(set) != (at <= time),
-                let other = SegmentPatch(stored.parts), other.environment == patch.environment,
-                other.key == patch.key,
-                let id = other.added.first(where: removed.contains)
-                    ?? (other.removed + other.excluded).first(where: added.contains)
+                stored.set.runsBefore(set) != (at <= time)
+                    || at == time && stored.set.plannedAt > set.plannedAt,
+                let id = SegmentPatch(stored.parts).flatMap({ patch.ids(opposing: $0).first })
             else { return nil }
             let warning: Phrase = at <= time ? .nowRunsAfter : .nowRunsBefore
             return warning(stored.set.id, TextRules.abridged(id))
         }
+    }
+}
+
+extension SegmentPatch {
+    /// Those of its IDs for which another does the opposite.
+    fileprivate func ids(opposing other: SegmentPatch) -> [String] {
+        guard other.environment == self.environment, other.key == self.key else { return [] }
+        let (added, removed) = (IDSet(other.added), IDSet(other.removed + other.excluded))
+        return self.added.filter(removed.contains)
+            + (self.removed + self.excluded).filter(added.contains)
     }
 }

@@ -59,8 +59,11 @@ extension ResubmitRequest: ChangeSetRequest {
                 of: self.organization,
                 in: context
             )?.time
-            draft.warnings += context.warnings(aboutMoving: patch, of: set, to: time ?? context.now)
-            draft.patch = parts.map { ChangePart($0.command) }
+            let (rest, yielded) = context.yielding(patch, of: set, at: time ?? context.now)
+            draft.warnings +=
+                yielded + context.warnings(aboutMoving: rest, of: set, to: time ?? context.now)
+            draft.patch =
+                yielded.isEmpty ? parts.map { ChangePart($0.command) } : rest.parts(basedOn: nil)
             return draft
         }
         draft.writes = parts.map { part in

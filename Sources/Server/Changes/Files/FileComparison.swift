@@ -37,7 +37,7 @@ struct FileComparison: Sendable {
         in context: PlanningContext
     ) throws(Status) {
         let whole = all.plan.joining(found.causes, of: all.owner)
-        let source = try NamedSource(of: all.plan, owner: all.owner, protected: whole, in: context)
+        var source = try NamedSource(of: all.plan, owner: all.owner, protected: whole, in: context)
         let (causes, merged) = (source?.merge.causes ?? whole, source?.merge.merged ?? [:])
         let drift = FileDrift.list(causes, of: all.owner)
         let protected = source.map { found.leaving(to: $0.merge) } ?? found
@@ -62,6 +62,7 @@ struct FileComparison: Sendable {
                 return FileDrift.list([object: lists], of: all.owner)
             }
         }
+        try source?.amendSchedules(after: plan, in: context.store)
         self.plan = plan
         let time = try ScheduledTime(plan.request.terms.at, of: all.owner, in: context)?.time
         let undone = causes.mapValues { $0.filter(\.value.isRollback) }.filter { !$1.isEmpty }
@@ -138,7 +139,8 @@ struct FileComparison: Sendable {
     private mutating func describe(after report: [String], in context: PlanningContext) {
         let plan = self.plan
         let ended = self.source?.ended ?? []
-        var warnings = report + (self.source?.scheduleWarnings(in: context) ?? []).map(\.english)
+        let overruled = self.source?.scheduleWarnings(withdraws: plan.steps.isEmpty, in: context)
+        var warnings = report + (overruled ?? []).map(\.english)
         if plan.request.comparesOnly {
             if self.source == nil { warnings += plan.removedOverrides(in: context) }
             self.answer.effects = plan.current.effects(of: plan.steps, now: context.now)

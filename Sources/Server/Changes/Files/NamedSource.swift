@@ -9,11 +9,14 @@ internal import Service
 /// The source that a request names: the merge with its last files, its open proposal, and its schedules.
 struct NamedSource: Sendable {
     let name: String
-    let merge: SourceMerge
+    private(set) var merge: SourceMerge
     /// The proposal that the files replace; `nil` if there is none.
     let replaced: Revision?
     /// The schedules that the files overrule.
-    let amendments: [ScheduleAmendment]
+    private(set) var amendments: [ScheduleAmendment] = []
+    /// Its schedules that do not run before the files.
+    private let schedules: [StoredChangeSet]
+    private let sets: SourceSets
     /// The objects whose edits it sends again, each with the schedule that has lost them.
     private let resent: [ChangedObject: Revision]
     private let owner: String
@@ -58,14 +61,15 @@ struct NamedSource: Sendable {
                 anticipated: earlier,
                 store: store
             ) { id, hasValue in
-                guard let set = store.changeSet(id, of: owner)?.set else { return true }
+                guard let set = store.changeSet(id, of: owner).map({ sets.outcome(of: $0.set) })
+                else { return true }
                 return set.state == .applied || anticipated.contains(id)
                     || hasValue && sets.hasSuccessor(set)
             } isOwed: { id, object, field in
-                guard let set = store.changeSet(id, of: owner)?.set,
+                guard let set = store.changeSet(id, of: owner).map({ sets.outcome(of: $0.set) }),
                     sets.isOwed(field, of: object, by: set)
                 else { return false }
-                if set.isLostSchedule { resent[object] = id }
+                if set.isLostSchedule { resent[object] = set.id }
                 return true
             }
         }
@@ -93,30 +97,35 @@ struct NamedSource: Sendable {
             (sets.overtaken, replaced) = (open.id, open.id)
             merge = compared()
         }
-        let schedules = store.schedules(of: owner).filter { stored in
+        self.schedules = store.schedules(of: owner).filter { stored in
             let set = stored.set
             return set.sourceName == request.sourceName && set.id != replaced
                 && !anticipated.contains(set.id)
         }
+        (self.merge, self.sets) = (merge, sets)
+        (self.replaced, self.resent) = (replaced, resent)
+    }
+
+    /// Finds the schedules that the complete plan of the files overrules.
+    mutating func amendSchedules(after plan: FilePlan, in store: FlagStore) throws(Status) {
         // A later schedule was planned on the result of the first, which can hide an edit of the present.
         let first = Dictionary(
-            store.schedules(of: owner).flatMap { stored in
+            store.schedules(of: self.owner).flatMap { stored in
                 stored.parts.filter { $0.object.kind == .flag }.map { ($0.object, stored.set.id) }
             }
         ) { first, _ in first }
         do throws(FlagsError) {
-            self.amendments = try merge.amend(
-                schedules,
+            self.amendments = try self.merge.amend(
+                self.schedules,
+                after: plan,
                 isMerged: {
                     store.cluster.format >= FormatLevel.fifth && first[$0] ?? $1.id == $1.id
                 },
-                hasSameTime: sets.hasSameTime
+                hasSameTime: self.sets.hasSameTime
             )
         } catch {
             throw .invalid(error.phrase)
         }
-        self.merge = merge
-        (self.replaced, self.resent) = (replaced, resent)
         guard self.merge.recordCount <= FlagStoreLimits.resourcesPerKindMax else {
             let message = Phrase.tooManySourceObjects(FlagStoreLimits.resourcesPerKindMax)
             throw Status(Refusal(code: .limitExceeded, message: message))
@@ -127,14 +136,21 @@ struct NamedSource: Sendable {
     var ended: [Revision] { self.amendments.map(\.set.id) + [self.replaced].compactMap(\.self) }
 
     /// The warnings about overruled schedules, and about those that were planned on them.
-    func scheduleWarnings(in context: PlanningContext) -> [Phrase] {
-        self.amendments.flatMap { amendment in
-            [amendment.warning]
-                + context.store.dependentWarnings(
-                    about: amendment.cancellation,
-                    to: context.caller.authority
-                ) { context.scheduledTime($0, of: self.owner) }
+    ///
+    /// - Parameter withdraws: whether no change set replaces its proposal, whose plan would have such warnings.
+    func scheduleWarnings(withdraws: Bool, in context: PlanningContext) -> [Phrase] {
+        let dependents = { (command: Command) in
+            context.store.dependentWarnings(about: command, to: context.caller.authority) {
+                context.scheduledTime($0, of: self.owner)
+            }
         }
+        return self.amendments.flatMap { [$0.warning] + dependents($0.cancellation) }
+            + (withdraws ? self.withdrawal.map(dependents) ?? [] : [])
+    }
+
+    /// The command that cancels the replaced proposal.
+    private var withdrawal: Command? {
+        self.replaced.map { .tenancy(TenancyCommand(kind: .cancelChangeSet(self.owner, $0))) }
     }
 
     /// Names the lost schedules whose edits return with the changes of some objects.
@@ -190,8 +206,7 @@ struct NamedSource: Sendable {
 
     /// Cancels the replaced proposal, for files that need no change set.
     func withdraw(reason: String, in context: ServiceContext) async throws(Status) {
-        guard let replaced else { return }
-        let command = Command.tenancy(TenancyCommand(kind: .cancelChangeSet(self.owner, replaced)))
+        guard let command = self.withdrawal else { return }
         _ = try await context.commit(WriteRequest(command: command, reason: reason), answer: nil)
     }
 
@@ -221,12 +236,11 @@ struct NamedSource: Sendable {
         }
         let isWaiting = [.proposed, .scheduled].contains(ChangeSet.State(rawValue: answer.state))
         let waiting = isWaiting ? answer.id : nil
-        // A job reads the state to learn that somebody must approve.
-        if answer.state == ChangeResponse.unchanged, let id = successors.values.min(),
-            let set = try await context.host.state().changeSet(id, of: self.owner)?.set,
-            set.state == .proposed
-        {
-            answer.complete(with: set)
+        if !successors.isEmpty {
+            let store = try await context.host.state()
+            answer.rescheduled = successors.values.sorted().compactMap {
+                store.changeSet($0, of: self.owner)?.set.seen(by: context.caller.authority)
+            }
         }
         let entries = try await context.host.compute(.plan(of: self.owner)) {
             [successors] () throws(Status) in

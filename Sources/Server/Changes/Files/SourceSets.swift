@@ -4,7 +4,7 @@ internal import Flags
 internal import Service
 
 /// The change sets of a named source, which decide the edits that its files send again.
-struct SourceSets {
+struct SourceSets: Sendable {
     let all: [ChangeSet]
     /// An untimed proposal that files for a time replace.
     var overtaken: Revision?
@@ -23,9 +23,17 @@ struct SourceSets {
     }
 
     /// Whether a set was taken over or moved, and so runs under the ID of the one that ended it.
-    func hasSuccessor(_ set: ChangeSet) -> Bool {
-        set.state == .cancelled
-            && self.all.contains { $0.id > set.id && $0.createdAt == set.finishedAt }
+    func hasSuccessor(_ set: ChangeSet) -> Bool { self.successor(of: set) != nil }
+
+    /// The last successor of a set if that is lost, or else the set.
+    func outcome(of set: ChangeSet) -> ChangeSet {
+        let chain = sequence(first: set, next: self.successor)
+        return chain.suffix(1).first(where: \.isLostSchedule) ?? set
+    }
+
+    private func successor(of set: ChangeSet) -> ChangeSet? {
+        guard set.state == .cancelled else { return nil }
+        return self.all.last { $0.id > set.id && $0.createdAt == set.finishedAt }
     }
 
     /// Whether a set is for the time of the files.

@@ -87,6 +87,16 @@ extension NameDirectory {
         }
     }
 
+    /// Those of the first of some IDs of users that are companies; a number can be both, so it counts only if all are.
+    func companies(among ids: [String]) -> [String] {
+        let texts = Array(ids.prefix(ChangeLimits.guessesMax))
+        let found = zip(texts, self.match(texts, .company, guesses: false)).filter { text, match in
+            if case .name = match { return true }
+            return self.tenancy?.company(text, of: self.organization) != nil
+        }.map(\.0)
+        return found.count == texts.count ? found : found.filter { Int($0) == nil }
+    }
+
     /// The ID for a name; any other text stays as it is.
     package func id(for text: String, _ kind: NameKind) -> String {
         guard !text.isEmpty, case .name(let value) = self.match([text], kind, guesses: false)[0]

@@ -31,6 +31,7 @@ extension ChangePlan {
             at: schedule?.time,
             isProposal: terms.isProposal
         )
+        let present = context.shared
         let (context, stopped) = try context.replacing(
             draft.replaces,
             keepsDependents: succession != nil,
@@ -65,6 +66,7 @@ extension ChangePlan {
         self.sourceName = draft.sourceName
         self.isMergeable = draft.isMergeable
         (self.replaces, self.succession) = (draft.replaces, succession)
+        if draft.replaces != .zero { self.replacedState = present }
         self.summary = draft.summary
         self.turnsOff = draft.turnsOff
         self.conflicts = stopped

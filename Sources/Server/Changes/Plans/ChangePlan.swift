@@ -19,6 +19,8 @@ package struct ChangePlan: Sendable {
     var isMergeable = false
     /// As in `ChangeDraft`.
     var replaces = Revision.zero
+    /// The state in which that still waits.
+    var replacedState: SharedStore?
     var succession: Succession?
     /// Whether it is that of a proposal, or of a schedule that was approved.
     var isReviewed = false
@@ -313,15 +315,20 @@ extension ChangePlan {
         }
         let blocked = (Array(intended.obstacles.keys) + intended.endedObstacles.keys).sorted()
             .compactMap { others.changeSet($0, of: organization) }
-        let ended = (asked.compactMap { others.changeSet(endedBy: $0.command) } + stopped + blocked)
-            .flatMap { $0.parts.prefix(ChangeImpact.flagsMax) }
+        let start = self.replacedState?.store ?? others
+        let withdrawn =
+            asked.compactMap { others.changeSet(endedBy: $0.command) }
+            + [start.changeSet(self.replaces, of: organization)].compactMap(\.self)
+        let ended = (withdrawn + stopped + blocked).flatMap {
+            $0.parts.prefix(ChangeImpact.flagsMax)
+        }
         let objects =
             effects.changedObjects + ended.map(\.object)
             + (self.at == nil ? [] : asked.flatMap(\.objectsRead))
         self.conflicts += next.laterResultWarnings(
             about: objects,
             in: organization,
-            since: others,
+            since: start,
             planned: self.impact,
             except: Set(intended.obstacles.keys),
             to: reader,

@@ -69,6 +69,12 @@ extension Phrase {
         es:
             "el segmento {0} contiene usuarios, pero la columna es '{1}': pon las empresas en un segmento nuevo"
     )
+    static let companiesAmongUsers = Phrase(
+        en:
+            "segment {0} lists users, but these are companies: {1}; put them into a segment with --attribute company",
+        es:
+            "el segmento {0} contiene usuarios, pero estas son empresas: {1}; ponlas en un segmento con --attribute company"
+    )
     static let usersAsCompanies = Phrase(
         en: "segment {0} lists companies, but the column is '{1}': put users into a new segment",
         es:
@@ -111,6 +117,11 @@ extension Phrase {
     static let otherLetterCase = Phrase(
         en: "segment {0} still has {1}: IDs that differ in letter case are different IDs",
         es: "el segmento {0} aún tiene a {1}: los ID que difieren en mayúsculas son ID distintos"
+    )
+    static let yieldsToNewer = Phrase(
+        en: "this leaves out {0}: change set {1} is newer, and does the opposite at the same time",
+        es:
+            "esto omite {0}: el conjunto de cambios {1} es más reciente, y hace lo contrario a la misma hora"
     )
     static let nowRunsAfter = Phrase(
         en: "this now runs after change set {0}, which does the opposite for {1}: move that too",

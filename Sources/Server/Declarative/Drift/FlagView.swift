@@ -20,14 +20,11 @@ struct FlagView {
     private let form: FileForm
 
     /// `nil` if the files see the flag as it is stored.
-    ///
-    /// - Parameter isScheduled: whether the files take effect later.
     init?(
         of flag: Flag,
         for item: DesiredState.PlacedFlag,
         wanted: FlagDefinition,
         after base: SourceRecord,
-        isScheduled: Bool,
         hasRun: SourceMerge.HasRun
     ) {
         let (rules, rollout) = (Flag.Field.rules.rawValue, Flag.Field.rollout.rawValue)
@@ -50,8 +47,7 @@ struct FlagView {
         self.flag = opens ? flag.withOpenAudience : flag
         let sendsShare = statesShare && sends(rollout)
         let others = ObjectFields.audienceNames + [Flag.Field.onVariation.rawValue]
-        // A revert could not take the share out of a schedule that has it as a rule.
-        let editsGroup = hasOneGroup && (sendsShare ? !isScheduled : others.contains(where: sends))
+        let editsGroup = hasOneGroup && (sendsShare || others.contains(where: sends))
         let group =
             editsGroup ? FileGroup(in: self.flag, for: item, after: base, hasRun: hasRun) : nil
         // Files that ignore the rules leave it to them who the rollout is for.

@@ -7,7 +7,7 @@ struct ListChange: Sendable {
     let file: [Value]
     /// The list in the cluster, without the files and with them.
     let before: [Value]
-    let after: [Value]
+    var after: [Value]
 
     /// The keys of the elements that the files have changed.
     var edited: Set<String> {

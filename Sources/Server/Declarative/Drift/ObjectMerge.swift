@@ -27,6 +27,7 @@ struct ObjectMerge {
     private let overwrites: Bool
     /// Whether the files are proposed or scheduled.
     private let waits: Bool
+    private let isScheduled: Bool
     private let schedules: Set<Revision>
     /// The object in the cluster, and as the files would leave it; empty if they are equal.
     private let live: ObjectFields
@@ -59,6 +60,7 @@ struct ObjectMerge {
         (self.object, self.file, self.base, self.change) = (object, file, base, change)
         self.overwrites = request.overwrites
         (self.schedules, self.recorded) = (schedules, recorded)
+        self.isScheduled = !request.terms.at.isEmpty
         self.waits = request.terms.isProposal || !request.terms.at.isEmpty
         // Files without an audience do not differ from a flag whose rules store their last one.
         let endsAudience =
@@ -206,8 +208,9 @@ struct ObjectMerge {
                     cause = nil
                 }
                 if cause == nil, name == Self.rollout, movesOtherShare {
-                    // The record keeps the old value, so that the edit stays owed.
-                    (cause, self.record.hashes[key]) = (.unchanged, base.hashes[key])
+                    cause = .unchanged
+                    // The edit stays owed, unless the next files would then make it before its time.
+                    if !self.isScheduled { self.record.hashes[key] = base.hashes[key] }
                     self.warnings.append(.rolloutHasOtherGroup(self.object.phrase(naming: [name])))
                 }
                 if cause == nil, present != settled { self.contested.append(name) }

@@ -23,6 +23,13 @@ struct SourceEdit: Sendable {
         return result
     }
 
+    /// Takes the document that the object will have; `nil` if it stays as it is.
+    mutating func end(with document: Value?) {
+        for (name, list) in self.lists {
+            self.lists[name]?.after = document.map { $0[name].arrayItems ?? [] } ?? list.before
+        }
+    }
+
     /// A scheduled command with the edits of its lists, and whether they take an element from it; `nil` if nothing remains.
     func carried(
         into command: Command,
@@ -65,15 +72,20 @@ struct SourceEdit: Sendable {
             let segment = try SegmentDefinition(document: carrying(old.document) { _ in true })
             return (.putSegment(place, segment), isOverruled)
         case .updateFlag(let place, let key, var old):
-            // Its rules store the audience of earlier files as a group.
-            if old.hasGroupRules || self.hasGroups && old.rules != nil,
-                ObjectFields.audienceNames.contains(where: {
-                    !self.base.matches($0, in: self.file) && !isAwaited($0)
-                })
-            {
+            // Its rules store the audience or the share of earlier files as a group.
+            let isEdited = { !self.base.matches($0, in: self.file) && !isAwaited($0) }
+            let hasGroups = old.hasGroupRules || self.hasGroups && old.rules != nil
+            let rollout = Flag.Field.rollout.rawValue
+            // A share for more users than others have named ends their audience.
+            let endsAudience = Flag.audienceFields.inOrder.contains {
+                old.fields.contains($0) && self.base.sets[$0.rawValue] != set
+            }
+            let losesShare =
+                self.base.sets[rollout] == set && isEdited(rollout) && (hasGroups || endsAudience)
+            if losesShare || hasGroups && ObjectFields.audienceNames.contains(where: isEdited) {
                 old.remove(Flag.audienceFields.union([.rules]))
                 // Its rollout can be that of another group only because of that audience.
-                if self.base.sets[Flag.Field.rollout.rawValue] == nil { old.remove([.rollout]) }
+                if losesShare || self.base.sets[rollout] == nil { old.remove([.rollout]) }
                 return (old.isEmpty ? nil : .updateFlag(place, key, old), true)
             }
             let names = old.fields.inOrder.map(\.rawValue)

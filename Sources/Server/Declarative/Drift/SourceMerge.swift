@@ -174,12 +174,17 @@ package struct SourceMerge: Sendable {
     ///
     /// - Parameters:
     ///   - schedules: those that do not run before the files, in order.
+    ///   - plan: the complete one, which also has the stops that stay in the lists.
     ///   - isMerged: whether the cluster carries a change of an object into a set.
     package mutating func amend(
         _ schedules: [StoredChangeSet],
+        after plan: FilePlan,
         isMerged: (ChangedObject, ChangeSet) -> Bool,
         hasSameTime: (ChangeSet) -> Bool
     ) throws(FlagsError) -> [ScheduleAmendment] {
+        guard !schedules.isEmpty else { return [] }
+        let results = Dictionary(plan.steps.map { ($0.change.object, $0.change.after) }) { $1 }
+        for object in self.edited.keys { self.edited[object]?.end(with: results[object]) }
         var unsettled = Set(
             self.causes.filter { object, causes in
                 causes.keys.contains { self.edited[object]?.lists[$0] == nil }
@@ -272,13 +277,11 @@ package struct SourceMerge: Sendable {
                 !ObjectFields.audienceNames.allSatisfy({ base.matches($0, in: file) })
             else { return nil }
         }
-        let isScheduled = !self.request.terms.at.isEmpty
         return FlagView(
             of: flag,
             for: item,
             wanted: wanted ?? flag.definition,
             after: base,
-            isScheduled: isScheduled,
             hasRun: hasRun
         )
     }

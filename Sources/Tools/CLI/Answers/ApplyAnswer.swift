@@ -35,6 +35,7 @@ struct ApplyAnswer: JSONAnswer {
         self.effects.writeMember(to: &json)
         json.members("warnings", self.warnings) { warning, json in json.value(.string(warning)) }
         if !self.drift.isEmpty { json.member("drift", self.drift) }
+        if !outcome.rescheduled.isEmpty { json.member("rescheduled", outcome.rescheduled) }
         json.endObject()
     }
 }

@@ -22,6 +22,9 @@ struct ApplyOutcome: Sendable {
     /// The number of changes that the answer to a repeated request only counts.
     private(set) var unlisted = 0
 
+    /// As in `ChangeResponse`.
+    private(set) var rescheduled: [ChangeSet] = []
+
     /// The result of a dry run.
     init() {}
 
@@ -47,6 +50,7 @@ struct ApplyOutcome: Sendable {
 
     /// Adds the answer to a change set.
     mutating func add(_ response: ChangeResponse, of set: StepSet) {
+        self.rescheduled += response.rescheduled
         guard response.state != ChangeResponse.unchanged else { return }
         self.state = response.state
         self.isRepeated = response.isRepeated

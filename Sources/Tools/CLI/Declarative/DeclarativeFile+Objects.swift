@@ -40,6 +40,9 @@ extension DeclarativeFile {
             let node = FileNode(.scalar(.string(key)), line: self.root.line)
             members.append(FileNode.Member(name: "key", line: self.root.line, node: node))
         }
+        // Those of 'segment get' that only the cluster sets.
+        let stamps = ["created_at", "created_by", "updated_at", "updated_by", "revision"]
+        members.removeAll { stamps.contains($0.name) }
         let node = FileNode(.object(members), line: self.root.line).expandingSegmentRules
         let definition = try self.item(node, at: "", as: SegmentDefinition.self) {
             (definition) throws(FlagsError) in _ = try definition.divided()

@@ -134,6 +134,12 @@ enum ApplyRendering {
                 outcome.state == ChangeResponse.unchanged ? 0 : steps.count + outcome.unlisted
             lines.append(self.summary(count, in: subject, isDryRun: outcome.isDryRun))
         }
+        lines += outcome.rescheduled.filter { $0.state == .proposed }.map { set in
+            let places = set.environments.map { "\(set.organization)/\($0)" }
+            let command = Invocation.current.suggesting("proposal approve \(set.id)", in: places)
+            return
+                "the rest of a schedule is proposed as change set \(set.id); others approve it with '\(command)'"
+        }
         let answer = ApplyAnswer(
             steps: steps,
             outcome: outcome,

@@ -37,7 +37,7 @@ struct ApplyCommand: AsyncParsableCommand {
 
             JSON fields: state (planned, unchanged, applied, proposed or scheduled), change_set, at, \
             applied (action, kind, environment, subject, revision, change_set, differences), effects \
-            (kind, flag, message), warnings, and drift (kind, environment, subject, fields, cause, \
+            (kind, flag, message), warnings, rescheduled (as in 'schedule list'), and drift (kind, environment, subject, fields, cause, \
             revision) if there is any. In applied, revision is null until a change is applied.
             """
     )

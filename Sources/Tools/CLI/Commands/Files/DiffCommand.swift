@@ -23,6 +23,11 @@ struct DiffCommand: AsyncParsableCommand {
     @ArgumentParser.Flag(help: "Print Markdown, for a comment on a pull request.")
     var markdown = false
 
+    @Option(
+        help: ArgumentHelp("Compare as 'bandera apply' would with this --at.", valueName: "time")
+    )
+    var at: String?
+
     @OptionGroup var connection: ConnectionOptions
 
     func run() async throws {
@@ -32,6 +37,7 @@ struct DiffCommand: AsyncParsableCommand {
             var request = try self.source.request(session, self.connection)
             request.comparesOnly = true
             request.terms.isDryRun = true
+            request.terms.at = self.at ?? ""
             let answer: ChangeResponse?
             do throws(BanderaError) { answer = try await session.served(request) } catch {
                 throw request.failure(error)

@@ -3419,7 +3419,7 @@ const ProtobufCMessageDescriptor bandera__v1__change_request__descriptor =
   (ProtobufCMessageInit) bandera__v1__change_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__change_response__field_descriptors[15] =
+static const ProtobufCFieldDescriptor bandera__v1__change_response__field_descriptors[16] =
 {
   {
     "revision",
@@ -3601,6 +3601,18 @@ static const ProtobufCFieldDescriptor bandera__v1__change_response__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "rescheduled",
+    22,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Bandera__V1__ChangeResponse, n_rescheduled),
+    offsetof(Bandera__V1__ChangeResponse, rescheduled),
+    &bandera__flags__v1__change_set__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__change_response__field_indices_by_name[] = {
   10,   /* field[10] = approvals */
@@ -3612,6 +3624,7 @@ static const unsigned bandera__v1__change_response__field_indices_by_name[] = {
   8,   /* field[8] = effects */
   2,   /* field[2] = id */
   3,   /* field[3] = repeated */
+  15,   /* field[15] = rescheduled */
   0,   /* field[0] = revision */
   9,   /* field[9] = rights */
   1,   /* field[1] = state */
@@ -3623,7 +3636,7 @@ static const ProtobufCIntRange bandera__v1__change_response__number_ranges[2 + 1
 {
   { 1, 0 },
   { 20, 13 },
-  { 0, 15 }
+  { 0, 16 }
 };
 const ProtobufCMessageDescriptor bandera__v1__change_response__descriptor =
 {
@@ -3633,7 +3646,7 @@ const ProtobufCMessageDescriptor bandera__v1__change_response__descriptor =
   "Bandera__V1__ChangeResponse",
   "bandera.v1",
   sizeof(Bandera__V1__ChangeResponse),
-  15,
+  16,
   bandera__v1__change_response__field_descriptors,
   bandera__v1__change_response__field_indices_by_name,
   2,  bandera__v1__change_response__number_ranges,

@@ -982,6 +982,11 @@ struct  Bandera__V1__ChangeResponse
    * After turning a flag on or off, or editing a segment, a sentence that says the result.
    */
   ProtobufCBinaryData summary;
+  /*
+   * For `Apply`: the new sets with the rest of the schedules that the files have overruled. They can need approvals.
+   */
+  size_t n_rescheduled;
+  Bandera__Flags__V1__ChangeSet **rescheduled;
   Bandera__V1__ChangeResponse__ScheduledCase scheduled_case;
   union {
     /*
@@ -993,7 +998,7 @@ struct  Bandera__V1__ChangeResponse
 };
 #define BANDERA__V1__CHANGE_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__change_response__descriptor) \
-    , 0, {0,NULL}, 0, 0, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, BANDERA__V1__CHANGE_RESPONSE__SCHEDULED__NOT_SET, {0} }
+    , 0, {0,NULL}, 0, 0, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, 0,NULL, BANDERA__V1__CHANGE_RESPONSE__SCHEDULED__NOT_SET, {0} }
 
 
 /*

@@ -1,0 +1,59 @@
+import ClusterTestKit
+import Testing
+import VirtualCluster
+
+/// A change names the schedules that it stops or alters, and takes no "off" out of them.
+struct StoppedScheduleTests {
+    private let admin: User
+
+    init() throws { self.admin = try Acme.start() }
+
+    @discardableResult
+    private func commit(
+        testers: String = "",
+        pilots: String = "p",
+        _ options: String = ""
+    ) throws -> User.Outcome {
+        let targets = testers.isEmpty ? "" : "{variation: 'on', values: [\(testers)]}"
+        let file = """
+            segments: [{key: pilots, included: [\(pilots)]}, {key: blocked, included: [z]}]
+            flags: [{key: pay, enabled: true, status: active, targets: [\(targets)],
+                     rules: ['pilot: segment pilots -> on', 'stop: segment blocked -> off']}]
+            """
+        return try self.admin.command("apply -f - --source git -o json \(options)", input: file)
+    }
+
+    @Test func theRestOfAScheduleKeepsAnException() throws {
+        try self.commit(testers: "a")
+        try self.admin.run("flag off pay --user a,b")
+        try self.commit(testers: "c", pilots: "a, b", "--at 1h")
+        try self.commit(testers: "a, b", pilots: "a, b", "--at 2h")
+        try self.commit(pilots: "a, b")
+        self.admin.cluster.skip(.seconds(7_201))
+        #expect(try self.admin.run("evaluate pay --user p")["value"] == false)
+        #expect(try self.admin.run("evaluate pay --user a")["value"] == false)
+    }
+
+    @Test func aScheduledBlockNamesTheFilesOfAnotherList() throws {
+        try self.commit()
+        let id = try self.commit(pilots: "p, a", "--at 2h").json["change_set"]
+        let warning = try self.admin.command("segment add blocked a --at 1h").error
+        #expect(warning.contains("this stops change set \(id)"))
+    }
+
+    @Test func filesThatWithdrawTheirProposalNameItsDependents() throws {
+        try self.commit()
+        let at = try self.commit(testers: "a", "--propose --at 1h").json["at"].string
+        let id = try self.admin.run("flag off pay --user b --at 2h")["id"]
+        #expect(try self.commit("--propose --at \(at)").error.contains("change set \(id)"))
+    }
+
+    @Test func aMoveNamesTheGainsOfTheScheduleThatItPasses() throws {
+        try self.commit()
+        try self.admin.run("flag pause pay")
+        let first = try self.admin.send("PATCH", "\(Acme.flags)/pay?at=1h", ["status": "active"])
+        try self.admin.send("PATCH", "\(Acme.flags)/pay?at=2h", ["status": "active"])
+        let warning = try self.admin.command("schedule move \(first["id"]) --at 3h").error
+        #expect(warning.contains("this changes the result") && warning.contains("get flag pay"))
+    }
+}
