@@ -11,6 +11,8 @@ package struct IDList: Equatable, Sendable {
     package private(set) var doubt: SheetProblem?
     /// The heading of another column that can have the IDs.
     private var rival: String?
+    /// The numbers of the rows that have other cells, but no ID.
+    private var emptyRows: [Int] = []
     /// Whether names with blanks can stand for the values.
     private let takesNames: Bool
     /// Whether the values name users, companies or other things, and are no versions or amounts.
@@ -20,6 +22,7 @@ package struct IDList: Equatable, Sendable {
     package var warnings: [Phrase] {
         self.origin.warnings
             + [self.doubt?.placed, self.rival.map { .otherColumn($0) }].compactMap(\.self)
+            + self.emptyRows.prefix(1).map { .rowsWithoutID(self.emptyRows.count, $0) }
     }
 
     /// Reads a file.
@@ -206,7 +209,8 @@ package struct IDList: Equatable, Sendable {
         rows.first.flatMap { Self.column(in: $0, names) } != nil
             || rows.contains { $0.cells.contains { $0.contains(" ") } }
             || rows.allSatisfy { $0.cells[0].isDatum }
-            || rows.count > 3 && Set(rows.map { $0.cells[0] }).count == rows.count
+            || rows.count > (rows.allSatisfy { $0.cells.count > 2 } ? 1 : 3)
+                && Set(rows.map { $0.cells[0] }).count == rows.count
     }
 
     private static func filled(_ row: SheetRow) -> [String] { row.cells.filter { !$0.isEmpty } }
@@ -283,7 +287,9 @@ package struct IDList: Equatable, Sendable {
             {
                 throw SheetProblem(.rowIsTotal(label), row: row.number)
             }
+            let count = self.ids.count
             try self.add(cell, of: row)
+            if self.ids.count == count, row.cells.count > 1 { self.emptyRows.append(row.number) }
         }
         if let last = self.ids.last, CompanyRowReader.isTotal(last) {
             throw SheetProblem(.rowIsTotal(last), row: rows.last?.number)

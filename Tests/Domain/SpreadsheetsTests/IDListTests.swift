@@ -110,6 +110,16 @@ struct IDListTests {
         #expect(try IDList(Array(table.utf8)).warnings.isEmpty != isDoubted)
     }
 
+    @Test func rowsWithoutAnIDAreCounted() throws {
+        let list = try IDList(Array("User ID,Email\nu1,a@x\n,b@x\nNULL,c@x\nu4,d@x".utf8))
+        #expect(list.ids == ["u1", "u4"])
+        #expect(list.warnings.map(\.english) == ["rows without an ID were left out: 2, from row 3"])
+    }
+
+    @Test func theRowsOfADatabaseClientAreNoIDs() {
+        #expect(throws: SheetProblem.self) { try self.ids("u1|a@x|PRO\nu2|b@x|FREE") }
+    }
+
     @Test func anotherColumnOfIDsIsNamed() throws {
         let table = Array("ID,Customer ID,Plan ID\n1,ana,A".utf8)
         #expect(

@@ -242,6 +242,10 @@ extension Phrase {
         en: "the column '{0}' was not read: to choose another column, name it (--column)",
         es: "no se leyó la columna '{0}': para elegir otra columna, indícala (--column)"
     )
+    static let rowsWithoutID = Phrase(
+        en: "rows without an ID were left out: {0}, from row {1}",
+        es: "se omitieron filas sin ID: {0}, desde la fila {1}"
+    )
     static let companyInOtherCase = Phrase(
         en: "'{0}' becomes a new company beside '{1}': letter case matters in IDs",
         es: "'{0}' será una empresa nueva junto a '{1}': las mayúsculas importan en los ID"
