@@ -166,10 +166,11 @@ extension Turn {
         guard !old.hasGroupRules || !old.audience.plans.isEmpty else {
             let isOwnGroup = base.earlierPlans.isEmpty && old.groupPlans.contains(base.entry.plans)
             // Others can have made git's edit, among their own.
-            let isMade =
-                !old.mainPlans.isEmpty && !base.entry.plans.isEmpty
-                && old.mainPlans.symmetricDifference(entry.plans)
-                    .isDisjoint(with: entry.plans.symmetricDifference(base.entry.plans))
+            let isMade = (base.earlierPlans.prefix(1) + [base.entry.plans]).contains { last in
+                !old.mainPlans.isEmpty && !last.isEmpty
+                    && old.mainPlans.symmetricDifference(entry.plans)
+                        .isDisjoint(with: entry.plans.symmetricDifference(last))
+            }
             // Among groups with one share, it does not matter which has git's new plans.
             let isAdded =
                 Set(FlagGroups(new).groups.map(\.share)).count == 1

@@ -37,7 +37,7 @@ struct StopJournal {
         guard turn.after.store.applied != turn.before.store.applied else { return }
         let isCopy = turn.onlyCopies
         self.stops = self.stops.filter {
-            (isCopy || turn.after.states($0)) && turn.after.keeps($0) == true
+            (isCopy || turn.after.states($0)) && turn.after.keeps($0) == true && !turn.recreates($0)
         }
         guard case let causes = turn.causes, causes.count == 1 else { return }
         for user in Self.users {
@@ -77,6 +77,14 @@ extension Turn {
     /// The calls whose changes it has made.
     fileprivate var causes: [Call] {
         self.ran.isEmpty ? [self.done].compactMap(\.self) : self.ran.map(\.request.call)
+    }
+
+    /// Whether somebody has removed the segment of an exclusion, which a later schedule has then created anew.
+    fileprivate func recreates(_ stop: StopJournal.Stop) -> Bool {
+        guard case .exclusion(let name, let key) = stop.means else { return false }
+        let place = EnvironmentID(organization: FlagID.organization, environment: name)
+        return self.before.store.segment(place, key)?.createdAt
+            != self.after.store.segment(place, key)?.createdAt
     }
 
     /// Whether files without `overwrite` and promotions have made all its changes.
