@@ -5777,7 +5777,7 @@ static const cgrpc_file files[] = {
         "\017ChangeOverrides\022,\012"
         "\004flag\030\001 \001(\0132\030.bandera.flags.v1.FlagIdR\004flag\0226\012"
         "\007removed\030\002 \003(\0132\032.bandera.flags.v1.OverrideB\000R\007removed\022.\012"
-        "\003set\030\003 \003(\0132\032.bandera.flags.v1.OverrideB\000R\003set:\000\042\225\002\012"
+        "\003set\030\003 \003(\0132\032.bandera.flags.v1.OverrideB\000R\003set:\000\042\272\002\012"
         "\014SegmentPatch\022A\012"
         "\013environment\030\001 \001(\0132\037.bandera.flags.v1.EnvironmentIdR\013environment\022\020\012"
         "\003key\030\002 \001(\011R\003key\022\036\012"
@@ -5788,7 +5788,8 @@ static const cgrpc_file files[] = {
         "readmitted\030\006 \003(\011B\000R\012"
         "readmitted\022\032\012"
         "\007awaited\030\007 \003(\011B\000R\007awaited\022\034\012"
-        "\010excluded\030\010 \003(\011B\000R\010excluded:\000\042\200\001\012"
+        "\010excluded\030\010 \003(\011B\000R\010excluded\022#\012"
+        "\014is_exclusive\030\011 \001(\010B\000R\013isExclusive:\000\042\200\001\012"
         "\021CommentOnProposal\022A\012"
         "\013environment\030\001 \001(\0132\037.bandera.flags.v1.EnvironmentIdR\013environment\022\020\012"
         "\002id\030\002 \001(\004B\000R\002id\022\024\012"
@@ -5980,7 +5981,7 @@ static const cgrpc_file files[] = {
         "\012"
         "bandera.v1B\015"
         "CommandsProtoP\001Z1bandera.example/proto/bandera/client/v1;banderav1\252\002\012"
-        "Bandera.V1J\247j\012"
+        "Bandera.V1J\236k\012"
         "Y\012"
         "\001\014\022\003\000\000\000\032O The messages of `Flags/Write`: the commands that change the replicated state.\012"
         "\012"
@@ -6289,6 +6290,9 @@ static const cgrpc_file files[] = {
         "4\012"
         "\004\004\007\002\007\022\003\000\000\000\032' The IDs that are excluded afterwards.\012"
         "\012"
+        "u\012"
+        "\004\004\007\002\010\022\003\000\000\000\032h Whether its author has asked for a list of only `added`. IDs that join meanwhile stay, with a warning.\012"
+        "\012"
         "*\012"
         "\002\004\010\022\003\000\000\000\032\037 Adds a comment to a proposal.\012"
         "\012"
@@ -6571,7 +6575,7 @@ static const cgrpc_file files[] = {
         "*\012"
         "\004\004/\002\002\022\003\000\000\000\032\035 The least role that has it.\012"
         "b\006proto3",
-        24222,
+        24378,
     },
     {
         "bandera/client/v1/drills.proto",

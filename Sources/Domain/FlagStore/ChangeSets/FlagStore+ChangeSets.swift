@@ -175,7 +175,12 @@ extension FlagStore {
         if !isApproved, let environment = run.environmentToAsk {
             throw self.approvalRefusal(in: environment)
         }
-        guard !effects.isEmpty || set.state != .staging else { return self.discard(set) }
+        let confirms =
+            set.source == ChangeSet.confirmationSource
+            && !(set.confirmedIDs.isEmpty && set.confirmedExclusions.isEmpty)
+        guard !effects.isEmpty || set.state != .staging || confirms else {
+            return self.discard(set)
+        }
         self = run.store
         set.firstRevision = first.revision
         set.finish(.applied, by: author.actor, at: self.time, author.revision)

@@ -22,7 +22,7 @@ extension FlagStore {
     }
 
     /// Stores a waiting set with other parts.
-    private mutating func replaceParts(of stored: StoredChangeSet) -> [Effect] {
+    mutating func replaceParts(of stored: StoredChangeSet) -> [Effect] {
         let set = stored.set
         let known = self.changeSets[set.organization, set.id]?.portions ?? []
         // The record store knows portions by their offsets.

@@ -268,20 +268,27 @@ extension FlagStore {
     }
 
     /// Stops the schedules whose results depend on a set that ends without running.
-    mutating func stopDependents(of set: ChangeSet, _ stamp: CommandStamp) -> [Effect] {
+    mutating func stopDependents(
+        of set: ChangeSet,
+        except spared: [Revision] = [],
+        _ stamp: CommandStamp
+    ) -> [Effect] {
         guard let earlier = self.changeSets[set.organization, set.id] else { return [] }
-        return self.dependents(of: earlier).filter(\.mustStop).flatMap { later -> [Effect] in
-            guard var stored = self.changeSets[set.organization, later.set.id] else { return [] }
-            stored.set.revision = stamp.revision
-            stored.set.conflict = ChangeConflict(
-                kind: ChangeSet.kind,
-                environment: later.object.environment,
-                subject: set.id.description,
-                actor: stamp.actor,
-                revision: stamp.revision
-            )
-            return self.keep(stored)
-        }
+        return self.dependents(of: earlier).filter { $0.mustStop && !spared.contains($0.set.id) }
+            .flatMap { later -> [Effect] in
+                guard var stored = self.changeSets[set.organization, later.set.id] else {
+                    return []
+                }
+                stored.set.revision = stamp.revision
+                stored.set.conflict = ChangeConflict(
+                    kind: ChangeSet.kind,
+                    environment: later.object.environment,
+                    subject: set.id.description,
+                    actor: stamp.actor,
+                    revision: stamp.revision
+                )
+                return self.keep(stored)
+            }
     }
 }
 

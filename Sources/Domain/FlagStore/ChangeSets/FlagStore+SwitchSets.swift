@@ -149,6 +149,8 @@ extension ChangeSet {
     package static let switchSource = "switch"
     /// The source of the sets that add IDs to a segment, or remove them.
     package static let listSource = "list"
+    /// The source of those that find all their IDs as they want them.
+    package static let confirmationSource = "confirm"
     /// The source of the sets that apply files.
     package static let fileSource = "apply"
     /// The source of the sets that take a change back.

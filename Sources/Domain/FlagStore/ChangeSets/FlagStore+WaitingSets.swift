@@ -138,14 +138,20 @@ extension FlagStore {
             let message: Phrase = set.state == .applied ? .changeSetApplied : .changeSetEnded
             throw Refusal(code: .illegalTransition, message: message(id))
         }
-        return self.end(set, as: .cancelled, stamp)
+        let spared = self.changeSets[organization, id].map(self.switches(outlasting:)) ?? []
+        return spared.flatMap { self.replaceParts(of: $0) }
+            + self.stopDependents(of: set, except: spared.map(\.set.id), stamp)
+            + self.close(set, as: .cancelled, stamp)
+    }
+
+    /// The set under whose ID the changes of another went on last; that set itself if none has replaced it.
+    package func lastSuccessor(of set: ChangeSet) -> ChangeSet {
+        self.changeSets(of: set.organization).reversed().reduce(set) { $1.replaces($0) ? $1 : $0 }
     }
 
     /// Refuses to confirm the end of a set whose changes go on under another ID.
     private func checkSuccessors(of cancelled: ChangeSet) throws(Refusal) {
-        let last = self.changeSets(of: cancelled.organization).reversed().reduce(cancelled) {
-            $1.replaces($0) ? $1 : $0
-        }
+        let last = self.lastSuccessor(of: cancelled)
         guard last.isWaiting && last.conflict == nil || last.state == .applied else { return }
         let message: Phrase =
             last.isWaiting

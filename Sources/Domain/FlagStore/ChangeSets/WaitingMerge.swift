@@ -29,7 +29,7 @@ struct WaitingMerge: Sendable {
     ///
     /// - Parameters:
     ///   - changes: those of the objects that the set claims; both have whole segments.
-    ///   - keepsPatch: whether they are no decision against a patch, because a schedule or an undo has made them.
+    ///   - keepsPatch: whether they are no decision against a patch or an "off", because a schedule or an undo has made them.
     mutating func carry(
         _ changes: [Alteration],
         into stored: inout StoredChangeSet,
@@ -59,7 +59,14 @@ struct WaitingMerge: Sendable {
             let isEdit = claims.objects[object]?.isEdit == true || !set.source.isEmpty
             let new =
                 object.kind == .flag
-                ? self.flagParts(parts, of: set, after: changes, despite: found, isEdit: isEdit)
+                ? self.flagParts(
+                    parts,
+                    of: set,
+                    after: changes,
+                    despite: found,
+                    isEdit: isEdit,
+                    keepsStops: keepsPatch
+                )
                 : isEdit ? self.segmentParts(parts, of: set, after: changes) : nil
             if let new, self.keepsMeaning(new, of: set, claims.objects[object], after: changes) {
                 merged[object] = new
@@ -138,7 +145,8 @@ struct WaitingMerge: Sendable {
         of set: ChangeSet,
         after changes: [Alteration],
         despite found: [ChangeConflict],
-        isEdit: Bool
+        isEdit: Bool,
+        keepsStops: Bool
     ) -> [ChangePart]? {
         let rows = changes.compactMap(\.row)
         // Files have many edits, and do what they would if they were sent now: they end no "off", and can repeat an edit.
@@ -179,18 +187,24 @@ struct WaitingMerge: Sendable {
         var common = base
         let asked = mine
         if isOfFiles { theirs.keepStops(against: &mine, since: &common) }
+        // The end of an access can be scheduled before its start.
+        var other = theirs
+        let isStop = set.isSwitch && base.with(mine).onlyStops(since: base)
+        if keepsStops, isStop {
+            base.with(mine).keepStops(against: &other.definition, since: &common)
+        }
         let merge = FlagMerge(
             mine: mine,
-            theirs: theirs,
+            theirs: other,
             base: set.isSwitch
-                ? base.withoutTesters(stoppedIn: mine, endedIn: theirs) : common.definition,
+                ? base.withoutTesters(stoppedIn: mine, endedIn: other) : common.definition,
             addsGroups: set.isSwitch
         )
         let isSpent =
             merge.merged == theirs.definition && (!merge.repetitions.isEmpty || mine != asked)
             && (!isOfFiles || set.count <= parts.count)
         guard merge.conflicts.isEmpty, !isSpent,
-            isOfFiles || merge.repetitions.isSubset(of: [.enabled, .status])
+            isOfFiles || isStop || merge.repetitions.isSubset(of: [.enabled, .status])
         else { return nil }
         // The removal of an override fails if they have moved it.
         if !stated.contains(.overrides) || theirs.targeting.overrides == base.targeting.overrides,
@@ -278,6 +292,7 @@ struct WaitingMerge: Sendable {
         let object = changes[0].object
         guard let place = parts.first?.place else { return nil }
         var (base, theirs) = self.versions(around: changes, in: place)
+        let (known, stopped) = (base.root?.excluded ?? [], theirs.root?.excluded ?? [])
         var edited = parts.map(\.object.subject) + changes.map(\.storedSubject)
         for step in self.steps(before: set, of: object) {
             let isPatch = step.new.first?.command.segmentPatch != nil
@@ -304,11 +319,17 @@ struct WaitingMerge: Sendable {
             self.budget.spend(on: own.included.count < other.included.count ? other : own)
         else { return nil }
         let merge = SegmentMerge(mine: own, theirs: other, base: common, isCopy: set.isCopy)
-        let added = merge.merged.included.count - other.included.count
+        var merged = merge.merged
+        if set.isCopy {
+            // An earlier schedule can have had the same exclusion, which this set was to end.
+            let kept = IDSet(merged.excluded + known)
+            merged.excluded += stopped.filter { !kept.contains($0) }
+        }
+        let added = merged.included.count - other.included.count
         guard merge.overlap != .conflict,
             added <= 0 || count + added <= FlagsLimits.listedEntriesMax,
             let root = theirs.root,
-            let new = try? merge.merged.changes(in: place, isExcerpt: isExcerpt, { theirs[$0] }),
+            let new = try? merged.changes(in: place, isExcerpt: isExcerpt, { theirs[$0] }),
             // An ID that somebody has put into another part would move to one that the excerpt lacks.
             !isExcerpt || Set(edited + [root.key]).isSuperset(of: new.map(\.object.subject))
         else { return nil }

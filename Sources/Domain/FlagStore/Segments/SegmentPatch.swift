@@ -45,6 +45,7 @@ extension SegmentPatch {
         var pieces = [
             SegmentPatch(environment: self.environment, key: self.key, attribute: self.attribute)
         ]
+        pieces[0].isExclusive = self.isExclusive
         let empty = pieces[0]
         var (count, bytes) = (0, 0)
         for list in Self.lists {

@@ -1978,6 +1978,10 @@ package struct SegmentPatch: Hashable, Sendable {
     package var awaited: [String]
     /// The IDs that are excluded afterwards.
     package var excluded: [String]
+    /// Whether its author has asked for a list of only `added`.
+    ///
+    /// IDs that join meanwhile stay, with a warning.
+    package var isExclusive: Bool
 
     package init(
         environment: EnvironmentID,
@@ -1987,7 +1991,8 @@ package struct SegmentPatch: Hashable, Sendable {
         removed: [String] = [],
         readmitted: [String] = [],
         awaited: [String] = [],
-        excluded: [String] = []
+        excluded: [String] = [],
+        isExclusive: Bool = false
     ) {
         self.environment = environment
         self.key = key
@@ -1997,6 +2002,7 @@ package struct SegmentPatch: Hashable, Sendable {
         self.readmitted = readmitted
         self.awaited = awaited
         self.excluded = excluded
+        self.isExclusive = isExclusive
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -2005,6 +2011,7 @@ package struct SegmentPatch: Hashable, Sendable {
             && lhs.attribute.isSame(as: rhs.attribute) && lhs.added.isSame(as: rhs.added)
             && lhs.removed.isSame(as: rhs.removed) && lhs.readmitted.isSame(as: rhs.readmitted)
             && lhs.awaited.isSame(as: rhs.awaited) && lhs.excluded.isSame(as: rhs.excluded)
+            && lhs.isExclusive == rhs.isExclusive
     }
 }
 

@@ -797,6 +797,7 @@ extension SegmentPatch: WireStruct {
         message.awaited = arena.strings(self.awaited)
         message.n_excluded = self.excluded.count
         message.excluded = arena.strings(self.excluded)
+        message.is_exclusive = self.isExclusive ? 1 : 0
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__SegmentPatch>) throws(WireError) {
@@ -814,7 +815,8 @@ extension SegmentPatch: WireStruct {
                 "readmitted"
             ),
             awaited: try readIdentifiers(raw.n_awaited, raw.awaited, max: 32768, "awaited"),
-            excluded: try readIdentifiers(raw.n_excluded, raw.excluded, max: 32768, "excluded")
+            excluded: try readIdentifiers(raw.n_excluded, raw.excluded, max: 32768, "excluded"),
+            isExclusive: raw.is_exclusive != 0
         )
     }
 }

@@ -40,7 +40,7 @@ extension ChangesFeature {
             while let write = set.next {
                 let revision = try await set.commit(
                     write,
-                    answer: set.isStaging ? nil : receipt(set.pendingAnswer),
+                    answer: set.isStaging || set.onlyConfirms ? nil : receipt(set.pendingAnswer),
                     in: context
                 )
                 let store = try await context.host.state()

@@ -140,6 +140,8 @@ package struct ChangeDraft: Sendable {
     package var writes: [WriteRequest]
     /// The parts of a `SegmentPatch`, in place of `writes`; needs format level 5.
     var patch: [ChangePart] = []
+    /// The parts of a patch that changes nothing, and is recorded so that an undo leaves its IDs.
+    var confirmation: [ChangePart] = []
     /// As in `ChangeSet`.
     package var source: String
     package var warnings: [Phrase] = []

@@ -68,50 +68,32 @@ extension EditSegmentRequest: ChangeSetRequest {
             draft.writes = []
             if stored.count > 0 || known == nil {
                 draft.patch = stored.parts(basedOn: self.terms.basedOn)
+            } else if isBlocklist == self.adds, !self.isExclusive, !self.terms.isLater,
+                hasFewOthers,
+                !present.hasConfirmed(ids, of: self.key, in: place)
+            {
+                // It keeps a flag from users, as somebody else has done before.
+                draft.confirmation = self.restating(ids, as: made, for: segment, present).parts(
+                    basedOn: nil
+                )
             }
         }
         draft.summary = self.summary(of: made, for: segment, isNew: known == nil, ids.count, list)
-        if self.isRemoval || self.isExclusive, !segment.rules.isEmpty {
-            draft.warnings = [.rulesStillInclude(self.key)]
+        draft.warnings =
+            (isOfCompanies
+                ? [.listsCompanies(self.key)]
+                : self.warnings(aboutKindOf: ids, list, in: segment, names))
+            + self.warnings(about: made, of: ids, in: segment, isBlocklist: isBlocklist)
+            + (list?.warnings ?? [])
+        if isBlocklist, self.adds {
+            draft.warnings += context.store.warnings(aboutKnownAmong: ids, besides: made)
         }
-        let isAddress = { (id: String) in id.utf8.contains(UInt8(ascii: "@")) }
-        if !self.isRemoval, self.attribute.isEmpty, segment.attribute.isEmpty,
-            ids.allSatisfy(isAddress), !segment.included.contains(where: isAddress)
-        {
-            draft.warnings.append(.addressesAsUsers)
-        }
-        if isOfCompanies { draft.warnings = [.listsCompanies(self.key)] }
-        if let list, segment.attribute.isEmpty, IDList.suggestsCompanies(list.heading) {
-            draft.warnings.append(.companiesAsUsers(self.key, list.heading))
-        } else if segment.attribute.isEmpty, !self.isRemoval,
-            !IDList.namesUsers(list?.heading ?? ""),
-            case let companies = names.companies(among: ids), !companies.isEmpty
-        {
-            let shown = companies.shortList { TextRules.abridged($0) }
-            draft.warnings.append(.companiesAmongUsers(self.key, shown))
-        }
-        if let list, attribute == "company", IDList.namesUsers(list.heading) {
-            draft.warnings.append(.usersAsCompanies(self.key, list.heading))
-        }
-        let staying = segment.excluded.filter { seen.contains($0) && !typed.contains($0) }
-        if self.adds, let ids = IDSet(staying).values.names {
-            draft.warnings.append(.exclusionsStay(self.key, ids))
-        }
-        if isBlocklist,
-            let ids = IDSet(self.isExclusive ? made.removed : made.excluded).values.names
-        {
-            draft.warnings.append(.blocksEnd(self.key, ids))
-        }
-        if !self.adds, let others = segment.members(inOtherCaseThan: ids).names {
-            draft.warnings.append(.otherLetterCase(self.key, others))
-        }
-        draft.warnings += list?.warnings ?? []
         draft.reminders = try self.reminders(about: seen, besides: made, in: present)
         return draft
     }
 
     /// Whether its IDs become members.
-    private var adds: Bool { !self.isRemoval && !self.excludes }
+    var adds: Bool { !self.isRemoval && !self.excludes }
 
     /// Whether it brings a whole list, whose author need not know the exclusions.
     private var isImport: Bool { self.isExclusive || !self.file.isEmpty }
@@ -126,6 +108,7 @@ extension EditSegmentRequest: ChangeSetRequest {
         for segment: SegmentDefinition
     ) -> SegmentPatch {
         var patch = SegmentPatch(environment: place, key: self.key, attribute: segment.attribute)
+        patch.isExclusive = self.isExclusive
         if self.isRemoval || self.isExclusive {
             let named = IDSet(ids)
             patch.removed = segment.included.filter { named.contains($0) == self.isRemoval }
@@ -199,6 +182,10 @@ extension EditSegmentRequest: ChangeSetRequest {
                     patch.key == self.key
                 {
                     ids = patch.added.filter { !named.contains($0) && !changed.contains($0) }
+                }
+                if ids.isEmpty, let warning = context.reminder(of: stored, outlastedBy: made) {
+                    warnings[stored.set.id] = warning
+                    break
                 }
                 guard !ids.isEmpty else { continue }
                 warnings[stored.set.id] = context.reminder(
@@ -304,19 +291,6 @@ extension EditSegmentRequest: ChangeSetRequest {
             self.excludes ? (.excludesNow, .willExclude) : (.listsNow, .willList)
         let size: Phrase = count == 1 ? .oneID : .someIDs(count)
         return (self.terms.isLater ? later : now)(name, size, edit)
-    }
-}
-
-extension SegmentDefinition {
-    /// The members that differ only in letter case from those of some IDs that are none.
-    fileprivate func members(inOtherCaseThan ids: [String]) -> Set<Value> {
-        let members = IDSet(self.included)
-        let missing = IDSet(ids.lazy.filter { !members.contains($0) }.map { $0.lowercased() })
-        guard !missing.isEmpty else { return [] }
-        let ended = IDSet(ids + self.excluded)
-        return IDSet(
-            self.included.filter { missing.contains($0.lowercased()) && !ended.contains($0) }
-        ).values
     }
 }
 

@@ -44,6 +44,27 @@ extension PlanningContext {
         )
     }
 
+    /// Says that a waiting replacement of a list does not know the IDs that a patch adds; `nil` if there are none.
+    func reminder(of stored: StoredChangeSet, outlastedBy patch: SegmentPatch) -> Phrase? {
+        guard !patch.added.isEmpty, let first = stored.parts.first?.command.segmentPatch,
+            first.isExclusive, first.environment == patch.environment, first.key == patch.key
+        else { return nil }
+        let known = IDSet(SegmentPatch(stored.parts)?.ids ?? [])
+        let ids = patch.added.filter { !known.contains($0) }
+        guard !ids.isEmpty else { return nil }
+        return .outlastReplacement(stored.set.id, ids.shortList { TextRules.abridged($0) })
+    }
+
+    /// Whether the caller has confirmed some IDs since the last change of their segment.
+    func hasConfirmed(_ ids: [String], of key: String, in place: EnvironmentID) -> Bool {
+        let lookup = { self.store.segment(place, $0) }
+        let last = lookup(key)?.stamped(lookup).revision ?? .zero
+        return self.store.confirmations(of: key, in: place).contains {
+            $0.author == self.caller.actor && $0.revision > last
+                && ids.allSatisfy(IDSet($0.confirmedIDs + $0.confirmedExclusions).contains)
+        }
+    }
+
     /// Names the sets that will remove an ID which files list.
     ///
     /// - Parameter listed: the IDs of a segment in the files; `nil` if they lack it.

@@ -21,6 +21,8 @@ package struct PreparedChangeSet: Sendable {
     private var portions: [ChangeSetPortion] = []
     /// For each listed object, the position of the part with its last change.
     private var listedParts: [Int]
+    /// Whether its entry only records a decision, which the answer does not show.
+    private(set) var onlyConfirms = false
 
     /// Prepares a plan; refuses it if the state machine is sure to.
     package init(_ plan: ChangePlan, _ terms: ChangeTerms) throws(Status) {
@@ -50,6 +52,10 @@ package struct PreparedChangeSet: Sendable {
             if !terms.isDryRun, !terms.isProposal, let environment = plan.environmentToAsk {
                 throw plan.before.approvalRefusal(in: environment)
             }
+        }
+        if self.portions.isEmpty, !plan.confirmation.isEmpty {
+            (self.onlyConfirms, self.submission.source) = (true, ChangeSet.confirmationSource)
+            _ = self.cut(plan.confirmation)
         }
         if terms.isDryRun { self.portions = [] }
     }
@@ -98,8 +104,8 @@ package struct PreparedChangeSet: Sendable {
         var submission = self.submission
         submission.portion = portion
         return WriteRequest(
-            session: self.terms.session,
-            sequence: self.terms.sequence,
+            session: self.onlyConfirms ? .zero : self.terms.session,
+            sequence: self.onlyConfirms ? 0 : self.terms.sequence,
             command: .tenancy(TenancyCommand(kind: .submitChanges(submission))),
             reason: self.terms.reason,
             isProposal: self.terms.isProposal
@@ -119,6 +125,7 @@ package struct PreparedChangeSet: Sendable {
     /// Notes that `next` was committed with this result; `store` has applied it.
     package mutating func committed(as result: Revision, in store: FlagStore) {
         self.portions.removeLast()
+        guard !self.onlyConfirms else { return }
         guard self.portions.isEmpty else {
             if self.answer.id == .zero { self.answer.id = result }
             return

@@ -39,13 +39,26 @@ extension ResubmitRequest: ChangeSetRequest {
             draft.isMergeable = stored.set.isMergeable
             draft.undoes = stored.set.undoes
             if stored.set.isApproved { draft.warnings = [.approvalEnds(self.id)] }
+            if self.terms.at == Self.now, self.terms(in: store).isProposal,
+                store.dependents(of: stored).contains(where: \.mustStop)
+            {
+                draft.warnings.append(.timeKeepsLaterOnes)
+            }
         } else if let proposal = store.storedProposal(self.id, of: self.organization),
             proposal.state == .open, authority.mayRead(proposal, in: store)
         {
             parts = proposal.commands(in: store).map { ChangePart($0) }
             isOutdated = store.current(proposal).state == .outdated
         } else {
-            throw Status(code: .notFound, message: .noLongerWaits(self.id))
+            let old = store.changeSet(self.id, of: self.organization)?.set
+            let last = old.flatMap {
+                store.changeSet(store.lastSuccessor(of: $0).id, of: self.organization)
+            }
+            guard let last, last.set.id != self.id, last.set.isWaiting, authority.mayRead(last)
+            else {
+                throw Status(code: .notFound, message: .noLongerWaits(self.id))
+            }
+            throw Status(code: .notFound, message: .waitsUnderOtherID(self.id, last.set.id))
         }
         guard !isOutdated else {
             throw Status(Refusal(code: .stale, message: .outdatedStays(self.id)))

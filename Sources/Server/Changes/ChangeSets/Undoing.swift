@@ -114,7 +114,12 @@ struct Undoing {
         guard merge.overlap != .conflict else { return false }
         var wanted = try self.followingSource(merge.merged, of: present.definition, change)
         let confirmations = self.context.store.confirmations(of: present.key, in: environment)
-            .filter { $0.revision > change.revisions.upperBound }
+            .filter { set in
+                // A command that the caller has only run twice is one decision.
+                set.revision > change.revisions.upperBound
+                    && (set.source != ChangeSet.confirmationSource
+                        || set.author != self.context.caller.actor)
+            }
         if present.revision > change.revisions.upperBound || !confirmations.isEmpty {
             try self.keepLaterEdits(of: present.definition, in: &wanted, change, confirmations)
         }

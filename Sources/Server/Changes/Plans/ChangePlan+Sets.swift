@@ -67,7 +67,7 @@ extension ChangePlan {
         self.isMergeable = draft.isMergeable
         (self.replaces, self.succession) = (draft.replaces, succession)
         if draft.replaces != .zero { self.replacedState = present }
-        self.summary = draft.summary
+        (self.summary, self.confirmation) = (draft.summary, draft.confirmation)
         self.turnsOff = draft.turnsOff
         self.conflicts = stopped
         self.at = schedule?.time
@@ -224,6 +224,7 @@ extension PlanningContext {
         guard !keeps else { return (self.with(store), []) }
         let warnings = self.store.dependentWarnings(
             about: .tenancy(TenancyCommand(kind: .cancelChangeSet(organization, id))),
+            isReplaced: true,
             to: self.caller.authority
         ) { self.scheduledTime($0, of: organization) }
         return (self.with(store), warnings)

@@ -36,6 +36,8 @@ package struct ChangePlan: Sendable {
     package private(set) var writes: [WriteRequest] = []
     /// As in `ChangeDraft`: `writes` are then what it does in this state.
     var patch: [ChangePart] = []
+    /// As in `ChangeDraft`.
+    var confirmation: [ChangePart] = []
     package private(set) var objects = ChangedObjects()
     package private(set) var impact = ChangeImpact()
     /// The permissions that the changes require, each once.

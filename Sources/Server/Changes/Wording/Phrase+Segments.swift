@@ -115,8 +115,16 @@ extension Phrase {
             "el conjunto de cambios {0} iba a revertir esto para {1}, y ya se ejecutó: este cambio sería permanente"
     )
     static let otherLetterCase = Phrase(
-        en: "segment {0} still has {1}: IDs that differ in letter case are different IDs",
-        es: "el segmento {0} aún tiene a {1}: los ID que difieren en mayúsculas son ID distintos"
+        en:
+            "segment {0} still has {1}: IDs that differ in letter case or leading zeros are different IDs",
+        es:
+            "el segmento {0} aún tiene a {1}: los ID que difieren en mayúsculas o en ceros iniciales son ID distintos"
+    )
+    static let outlastReplacement = Phrase(
+        en:
+            "change set {0} will replace the list, but was planned without {1}, which will stay; to remove them then, send that replacement again",
+        es:
+            "el conjunto de cambios {0} reemplazará la lista, pero se planeó sin {1}, que se quedarán; para quitarlos entonces, envía de nuevo ese reemplazo"
     )
     static let yieldsToNewer = Phrase(
         en: "this leaves out {0}: change set {1} is newer, and does the opposite at the same time",

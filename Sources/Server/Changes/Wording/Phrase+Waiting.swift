@@ -57,6 +57,16 @@ extension Phrase {
         es:
             "esto cancela el conjunto de cambios aprobado {0}: su reemplazo solo se ejecuta con nuevas aprobaciones"
     )
+    static let timeKeepsLaterOnes = Phrase(
+        en:
+            "a proposal without a time precedes no schedule for certain; to keep the later ones, name a time before them, such as --at 1h",
+        es:
+            "no es seguro que una propuesta sin hora preceda a un cambio programado; para conservar los posteriores, indica una hora anterior a ellos, como --at 1h"
+    )
+    static let waitsUnderOtherID = Phrase(
+        en: "change set {0} was replaced by change set {1}: use that ID",
+        es: "el conjunto de cambios {0} fue reemplazado por el conjunto {1}: usa ese ID"
+    )
     static let scheduleStaysBlocked = Phrase(
         en: "as things stand, change set {0} will not run: {1}",
         es: "tal como están las cosas, el conjunto de cambios {0} no se ejecutará: {1}"

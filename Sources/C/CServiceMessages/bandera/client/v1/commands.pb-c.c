@@ -3454,7 +3454,7 @@ const ProtobufCMessageDescriptor bandera__v1__change_overrides__descriptor =
   (ProtobufCMessageInit) bandera__v1__change_overrides__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__segment_patch__field_descriptors[8] =
+static const ProtobufCFieldDescriptor bandera__v1__segment_patch__field_descriptors[9] =
 {
   {
     "environment",
@@ -3552,6 +3552,18 @@ static const ProtobufCFieldDescriptor bandera__v1__segment_patch__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "is_exclusive",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__SegmentPatch, is_exclusive),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__segment_patch__field_indices_by_name[] = {
   3,   /* field[3] = added */
@@ -3559,6 +3571,7 @@ static const unsigned bandera__v1__segment_patch__field_indices_by_name[] = {
   6,   /* field[6] = awaited */
   0,   /* field[0] = environment */
   7,   /* field[7] = excluded */
+  8,   /* field[8] = is_exclusive */
   1,   /* field[1] = key */
   5,   /* field[5] = readmitted */
   4,   /* field[4] = removed */
@@ -3566,7 +3579,7 @@ static const unsigned bandera__v1__segment_patch__field_indices_by_name[] = {
 static const ProtobufCIntRange bandera__v1__segment_patch__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 8 }
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor bandera__v1__segment_patch__descriptor =
 {
@@ -3576,7 +3589,7 @@ const ProtobufCMessageDescriptor bandera__v1__segment_patch__descriptor =
   "Bandera__V1__SegmentPatch",
   "bandera.v1",
   sizeof(Bandera__V1__SegmentPatch),
-  8,
+  9,
   bandera__v1__segment_patch__field_descriptors,
   bandera__v1__segment_patch__field_indices_by_name,
   1,  bandera__v1__segment_patch__number_ranges,

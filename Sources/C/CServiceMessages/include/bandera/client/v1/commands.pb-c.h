@@ -657,10 +657,14 @@ struct  Bandera__V1__SegmentPatch
    */
   size_t n_excluded;
   ProtobufCBinaryData *excluded;
+  /*
+   * Whether its author has asked for a list of only `added`. IDs that join meanwhile stay, with a warning.
+   */
+  protobuf_c_boolean is_exclusive;
 };
 #define BANDERA__V1__SEGMENT_PATCH__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__segment_patch__descriptor) \
-    , NULL, {0,NULL}, {0,NULL}, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL }
+    , NULL, {0,NULL}, {0,NULL}, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0 }
 
 
 /*
