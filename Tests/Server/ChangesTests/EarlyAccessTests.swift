@@ -61,4 +61,21 @@ struct EarlyAccessTests {
         #expect(try [self.count(), self.count(of: "PRO")] == [0, half])
         #expect(try self.count(after: 1) == 12)
     }
+
+    @Test(arguments: [
+        ["on pay --plan PRO", "on pay 0% --plan PRO"], ["on pay --plan PRO", "rollout pay 0"],
+    ])
+    func aGroupThatWasWithdrawnDoesNotTakeTheShare(commands: [String]) throws {
+        try self.commit(0)
+        for command in commands { try self.admin.run("flag \(command)") }
+        try self.commit(100)
+        #expect(try self.count() == 12)
+    }
+
+    @Test func anAudienceThatWasSetAsALimitStays() throws {
+        try self.commit(0)
+        try self.admin.run("flag update pay --target-plans PRO")
+        try self.commit(100)
+        #expect(try [self.count(), self.count(of: "PRO")] == [0, 12])
+    }
 }

@@ -39,6 +39,7 @@ struct ReplacedLaunchTests {
             let rest = try self.admin.run("schedule list")["change_sets"][0]["id"]
             try self.admin.run("schedule move \(rest) --at 2h")
         }
+        #expect(try self.admin.refusal("schedule move \(id) --at 3h").contains("use that ID"))
         let refusal = try self.admin.refusal("schedule cancel \(id)")
         try self.admin.run(
             String(try #require(refusal.firstMatch(of: /bandera (schedule cancel \d+)/)).1)
@@ -109,5 +110,13 @@ struct ReplacedLaunchTests {
         }
         #expect(try warnings("").contains("overrule"))
         #expect(try !warnings("--at 2h").contains("overrule"))
+    }
+
+    @Test func aRepeatedJobDoesNotProposeAnApprovedOneAgain() throws {
+        let first = try self.commit(["pay"], "--propose --at 1h").json
+        try self.admin.addMember("eva").run("proposal approve \(first["change_set"]) --yes")
+        let second = try self.commit(["pay"], "--propose --at \(first["at"].string)").json
+        #expect(second["state"] == "unchanged")
+        #expect(try self.served(after: 1) == ["pay"])
     }
 }

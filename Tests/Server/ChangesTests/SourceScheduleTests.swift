@@ -192,4 +192,18 @@ struct SourceScheduleTests {
         try git.run(status: 1)
         #expect(try self.state(id) == "scheduled")
     }
+
+    @Test func aListThatWasRevertedInAProposalCanBeEmptied() throws {
+        let commit = { (tags: String, variation: String, options: String) in
+            let file = """
+                flags: [{key: a, tags: [\(tags)], description: d\(options.count), variations: [{name: 'on', value: \(variation)}, {name: 'off', value: old}]}]
+                """
+            try self.admin.command("apply -f - --source ci \(options)", input: file)
+        }
+        _ = try commit("x, y", "new", "")
+        _ = try commit("x", "newer", "--at 1h")
+        _ = try commit("x, y", "newer", "--propose")
+        _ = try commit("", "newer", "")
+        #expect(try self.admin.flag("a")["tags"].array.isEmpty)
+    }
 }

@@ -56,4 +56,23 @@ struct StoppedScheduleTests {
         let warning = try self.admin.command("schedule move \(first["id"]) --at 3h").error
         #expect(warning.contains("this changes the result") && warning.contains("get flag pay"))
     }
+
+    @Test(arguments: ["", "--at 2h"]) func theRestOfAScheduleKeepsAScheduledBlock(at: String) throws
+    {
+        let commit = { (ids: String, share: Int, options: String) in
+            let file =
+                "{segments: [{key: b, included: [\(ids)]}], flags: [{key: a, rollout_percentage: \(share)}]}"
+            _ = try self.admin.command("apply -f - --source git \(options)", input: file)
+        }
+        try commit("x", 10, "")
+        try commit("y, z", 100, "--at 3h")
+        try self.admin.run("segment add b blocked --at 1h")
+        try commit("y", 20, at)
+        self.admin.cluster.skip(.seconds(3 * 3_600 + 1))
+        #expect(
+            Set(try self.admin.run("segment get b")["included"].array.map(\.string)) == [
+                "blocked", "y",
+            ]
+        )
+    }
 }

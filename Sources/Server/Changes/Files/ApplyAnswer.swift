@@ -29,7 +29,9 @@ extension ChangesFeature {
             answer = earlier
         } else {
             let comparison = try await request.compare(in: context)
-            answer = try await self.commit(try await comparison.prepare(in: context), in: context)
+            let planning = request.asJob(PlanningContext(context))
+            let preparation = try await comparison.prepare(planning, in: context)
+            answer = try await self.commit(preparation, in: context)
             if let replaced = comparison.source?.replaced, replaced != answer.id {
                 let warning: Phrase =
                     answer.state == ChangeResponse.unchanged
@@ -74,8 +76,8 @@ extension ApplyRequest: ChangeSetRequest {
     }
 
     fileprivate func compare(in context: ServiceContext) async throws(Status) -> FileComparison {
-        let planning = PlanningContext(context)
         let scope = context.caller.scope(self.organization) ?? ""
+        let planning = self.asJob(PlanningContext(context))
         let all = try await context.compute(for: scope, isPlan: true) { () throws(Status) in
             try self.differences(in: planning)
         }
@@ -83,6 +85,23 @@ extension ApplyRequest: ChangeSetRequest {
         return try await context.compute(for: scope, isPlan: true) { () throws(Status) in
             try FileComparison(all, protected: protected, in: planning)
         }
+    }
+
+    /// The context of a comparison for a time has the name of the source's job, which replaces its own schedule.
+    fileprivate func asJob(_ context: PlanningContext) -> PlanningContext {
+        guard self.comparesOnly, !self.sourceName.isEmpty, !self.terms.at.isEmpty,
+            let owner = context.caller.scope(self.organization),
+            let last = context.store.changeSets(of: owner).first(where: {
+                $0.sourceName == self.sourceName && $0.isWaiting
+            })
+        else { return context }
+        let caller = Caller(actor: last.author, authority: context.caller.authority)
+        return PlanningContext(
+            store: context.shared,
+            caller: caller,
+            now: context.now,
+            on: context.node
+        )
     }
 
     /// The drift among the differences that the caller has found.

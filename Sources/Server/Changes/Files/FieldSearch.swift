@@ -28,6 +28,8 @@ struct FieldSearch {
     var widenedShare: RolloutPercentage?
     /// The lists of that rollout's audience that a person has changed last, with the revision.
     var limited: [String: Revision] = [:]
+    /// Whether the audience is a group to which the switch gave the flag while nobody had a share.
+    var hasEarlyAccess = false
     var causes: [String: DriftCause] = [:]
     /// The rows of an undo so far, as one: each alone can only move a list to another field.
     var undo: ObjectRow?
@@ -129,7 +131,14 @@ struct FieldSearch {
         if names.contains(ObjectFields.existence) {
             names.subtract([Flag.Field.enabled, .status].map(\.rawValue))
         }
+        let rollout = Flag.Field.rollout.rawValue
         for name in names.intersection(self.open) {
+            if ObjectFields.audienceNames.contains(name), row.source == ChangeSet.switchSource,
+                before[name] == nil, before[rollout] == Value.number(0).json,
+                names.contains(rollout)
+            {
+                self.hasEarlyAccess = true
+            }
             // Leaving the archive is recorded as a rollback too.
             let takesBack =
                 row.source == UndoRequest.source

@@ -24,7 +24,7 @@ struct FileComparison: Sendable {
     let plan: FilePlan
     let source: NamedSource?
     private let owner: String
-    /// The refusal of flags that would pass the stops of a segment, or their own limits.
+    /// The refusal of flags that would pass the stops of a segment or their own limits, and of an old job.
     private let bypass: FileFailure?
     /// The searches for changes that others made after an export.
     private let searches: [HistorySearch]
@@ -37,7 +37,13 @@ struct FileComparison: Sendable {
         in context: PlanningContext
     ) throws(Status) {
         let whole = all.plan.joining(found.causes, of: all.owner)
-        var source = try NamedSource(of: all.plan, owner: all.owner, protected: whole, in: context)
+        var source = try NamedSource(
+            of: all.plan,
+            owner: all.owner,
+            protected: whole,
+            earlyAccess: found.earlyAccess,
+            in: context
+        )
         let (causes, merged) = (source?.merge.causes ?? whole, source?.merge.merged ?? [:])
         let drift = FileDrift.list(causes, of: all.owner)
         let protected = source.map { found.leaving(to: $0.merge) } ?? found
@@ -67,7 +73,7 @@ struct FileComparison: Sendable {
         let time = try ScheduledTime(plan.request.terms.at, of: all.owner, in: context)?.time
         let undone = causes.mapValues { $0.filter(\.value.isRollback) }.filter { !$1.isEmpty }
         self.bypass =
-            protected.failure(
+            source?.repetitionFailure ?? protected.failure(
                 of: plan.steps.flatMap(\.stored).map(\.change),
                 of: all.owner,
                 in: context.store
@@ -104,8 +110,10 @@ struct FileComparison: Sendable {
     }
 
     /// Searches the history if the files are exports, and then plans a change set.
-    func prepare(in context: ServiceContext) async throws(Status) -> Preparation {
-        let planning = PlanningContext(context)
+    func prepare(
+        _ planning: PlanningContext,
+        in context: ServiceContext
+    ) async throws(Status) -> Preparation {
         guard !self.plan.request.comparesOnly else {
             guard !self.plan.steps.isEmpty else { return .answered(self.answer) }
             let answer = try await context.compute(for: self.owner, isPlan: true) {

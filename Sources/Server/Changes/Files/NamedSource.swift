@@ -26,6 +26,7 @@ struct NamedSource: Sendable {
         of plan: FilePlan,
         owner: String,
         protected: DriftCauses,
+        earlyAccess: Set<ChangedObject>,
         in context: PlanningContext
     ) throws(Status) {
         let request = plan.request
@@ -58,6 +59,7 @@ struct NamedSource: Sendable {
                 plan,
                 records: records,
                 protected: protected,
+                earlyAccess: earlyAccess,
                 anticipated: earlier,
                 store: store
             ) { id, hasValue in
@@ -74,6 +76,14 @@ struct NamedSource: Sendable {
             }
         }
         var merge = compared()
+        if !merge.hasEdits,
+            sets.all.contains(where: {
+                $0.state == .scheduled && $0.isApproved && sets.hasSameTime($0)
+            })
+        {
+            sets.keepsApprovals = true
+            merge = compared()
+        }
         if sets.all.contains(where: \.isLostSchedule) {
             sets.isRescheduling = time != nil && merge.isRepetition
             sets.launched = Set(
@@ -101,6 +111,10 @@ struct NamedSource: Sendable {
             let set = stored.set
             return set.sourceName == request.sourceName && set.id != replaced
                 && !anticipated.contains(set.id)
+        }.map { stored in
+            // They are compared with the state that the files start from.
+            let parts = store.merging(Array(stored.parts), of: stored.set, until: time?.time)
+            return StoredChangeSet(stored.set, portions: [parts])
         }
         (self.merge, self.sets) = (merge, sets)
         (self.replaced, self.resent) = (replaced, resent)
@@ -134,6 +148,21 @@ struct NamedSource: Sendable {
 
     /// The waiting change sets that the files end.
     var ended: [Revision] { self.amendments.map(\.set.id) + [self.replaced].compactMap(\.self) }
+
+    /// The refusal of files that repeat a waiting stage and would cancel the next: an old job looks like a revert.
+    var repetitionFailure: FileFailure? {
+        let stage = self.schedules.first {
+            self.merge.resumed.contains($0.set.id) && self.sets.hasSameTime($0.set)
+        }
+        guard let first = stage?.set,
+            let next = self.amendments.first(where: { first.runsBefore($0.set) })
+        else { return nil }
+        return .conflict(
+            "nothing was changed: these files repeat change set \(first.id), and later files have scheduled change set \(next.set.id)",
+            next:
+                "if an old job has run again, do nothing; to take the later files back, apply these without --at"
+        )
+    }
 
     /// The warnings about overruled schedules, and about those that were planned on them.
     ///

@@ -222,7 +222,8 @@ struct ProtectedChanges: Sendable {
             lists: self.bypasses.lists.edits,
             scheduled: searches.compactMapValues(\.scheduled),
             awaited: self.awaited,
-            doubts: searches.compactMapValues(\.doubt)
+            doubts: searches.compactMapValues(\.doubt),
+            earlyAccess: Set(searches.filter(\.value.hasEarlyAccess).keys)
         )
     }
 

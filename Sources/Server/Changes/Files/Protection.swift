@@ -16,6 +16,8 @@ struct Protection: Sendable {
     }
 
     private let doubts: [ChangedObject: Doubt]
+    /// The flags whose audience is a group that somebody has added, and no limit for the share of the files.
+    let earlyAccess: Set<ChangedObject>
     /// The fields and overrides that stay as a whole.
     private(set) var causes: DriftCauses
     private var stops: [ChangedObject: StopSearch]
@@ -37,9 +39,10 @@ struct Protection: Sendable {
         lists: [ChangedObject: [ScheduledIDs]] = [:],
         scheduled: [ChangedObject: ScheduledElements] = [:],
         awaited: AwaitedIDs = AwaitedIDs(),
-        doubts: [ChangedObject: Doubt] = [:]
+        doubts: [ChangedObject: Doubt] = [:],
+        earlyAccess: Set<ChangedObject> = []
     ) {
-        (self.awaited, self.doubts) = (awaited, doubts)
+        (self.awaited, self.doubts, self.earlyAccess) = (awaited, doubts, earlyAccess)
         (self.passed, self.lists) = (passed.filter { !$0.found.isEmpty }, lists)
         (self.causes, self.scheduled) = (causes, scheduled)
         // An object that is left out has no other drift.

@@ -81,8 +81,14 @@ extension ScheduleAmendment {
         isCancelled: Bool,
         in context: PlanningContext
     ) throws(Status) -> PreparedChangeSet {
+        // A new set counts as planned on all that run before it.
+        let parts = context.store.merging(
+            self.rest.map { ChangePart($0) },
+            of: self.set,
+            until: self.set.at
+        )
         var draft = ChangeDraft(
-            self.rest.map { WriteRequest(command: $0, choosesClientSide: true) },
+            parts.map { WriteRequest(command: $0.command, choosesClientSide: true) },
             source: self.set.source
         )
         draft.sourceName = self.set.sourceName
@@ -93,5 +99,16 @@ extension ScheduleAmendment {
         terms.isProposal = terms.isProposal || self.set.isReviewed
         if terms.reason.isEmpty { terms.reason = reason }
         return try PreparedChangeSet(ChangePlan(draft, of: owner, terms, in: context), terms)
+    }
+}
+
+extension FlagStore {
+    /// Parts of a source's schedule with the edits that others have since scheduled before it, up to a time.
+    func merging(_ parts: [ChangePart], of set: ChangeSet, until time: Timestamp?) -> [ChangePart] {
+        let earlier = (time.map { self.schedules(of: set.organization, until: $0) } ?? []).filter {
+            $0.set.sourceName != set.sourceName
+        }
+        guard !earlier.isEmpty else { return parts }
+        return Outlook(self, after: earlier, for: parts).rebased(parts, of: set)
     }
 }

@@ -10,6 +10,8 @@ struct SourceSets: Sendable {
     var overtaken: Revision?
     /// Whether the request only gives the last files another time.
     var isRescheduling = false
+    /// Whether it repeats them for a time at which they are approved already.
+    var keepsApprovals = false
     /// The flags that the files newly give to more users, and their blocklists.
     var launched: Set<ChangedObject> = []
     /// That of the files; `nil` is now.
@@ -51,15 +53,18 @@ struct SourceSets: Sendable {
             return true
         }
         guard set.conflict?.overrules(field, of: object) != true else { return false }
-        guard let at = set.at else {
+        guard set.at != nil else {
             // A rejected proposal is reviewed again; one that somebody took over was applied under another ID.
             return set.state != .applied && self.hasSameTime(set)
                 && !self.hasLater(than: set) { $0.state == .applied && $0.at == nil }
         }
-        guard !set.isWaiting || !self.hasSameTime(set) else { return true }
+        guard !set.isWaiting || !self.hasSameTime(set) else {
+            return !self.keepsApprovals || !set.isApproved || set.conflict != nil
+        }
         // No schedule returns at once, and another time is one for the last schedule.
         guard let time else { return false }
-        if isLost, self.isRescheduling, at != time.time, set.conflict?.isAbout(object) != true,
+        if isLost, self.isRescheduling, !self.hasUsed(time.time, upTo: set),
+            set.conflict?.isAbout(object) != true,
             !self.hasLater(than: set, where: { $0.at != nil })
         {
             return true
@@ -67,6 +72,11 @@ struct SourceSets: Sendable {
         // A schedule that somebody has decided against must not return by the way.
         guard let conflict = set.conflict else { return set.state == .failed }
         return set.state != .cancelled && conflict.isAboutOtherEdit
+    }
+
+    /// Whether a set, or one that it replaced, was for a time, so that files for it can come from a repeated job.
+    private func hasUsed(_ time: Timestamp, upTo last: ChangeSet) -> Bool {
+        self.all.contains { $0.at == time && self.outcome(of: $0).id == last.id }
     }
 
     /// The jobs of several environments can share a name.

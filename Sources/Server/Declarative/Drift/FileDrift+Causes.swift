@@ -154,7 +154,7 @@ extension FileDrift {
         case .turnedOff:
             self.wayOutOfStop.map { .driftOfStop(subject, self.revision, $0) }
                 ?? .driftOfAudience(subject, self.revision)
-        case .scheduled: .driftOfSchedule(subject, self.revision)
+        case .scheduled: naming(.driftOfSchedule(subject, self.revision))
         case .unchanged, .archived:
             isRolledBack ? .driftOfEmergency(subject) : naming(.driftOfSource(subject))
         }

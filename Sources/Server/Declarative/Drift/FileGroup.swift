@@ -84,10 +84,13 @@ struct FileGroup {
     }
 
     /// The group of a source's last files that took effect, or else of its last files or of those before.
+    ///
+    /// - Parameter hasEarlyAccess: whether the rollout is the share of a group that somebody has added, even at the files' value.
     init?(
         in flag: Flag,
         for item: DesiredState.PlacedFlag,
         after base: SourceRecord,
+        hasEarlyAccess: Bool,
         hasRun: SourceMerge.HasRun
     ) {
         let file = item.fields
@@ -124,10 +127,11 @@ struct FileGroup {
                 item.ignored.contains(.rollout) ? nil : item.definition.rollout
             ),
             isStated: { keys.contains(ListElement.all(in: [$0.document])[0].key) },
-            hasStatedShare: base.matches(
-                Flag.Field.rollout.rawValue,
-                in: ObjectFields(flag.definition.document)
-            )
+            hasStatedShare: !hasEarlyAccess
+                && base.matches(
+                    Flag.Field.rollout.rawValue,
+                    in: ObjectFields(flag.definition.document)
+                )
         )
     }
 

@@ -25,6 +25,7 @@ struct FlagView {
         for item: DesiredState.PlacedFlag,
         wanted: FlagDefinition,
         after base: SourceRecord,
+        hasEarlyAccess: Bool,
         hasRun: SourceMerge.HasRun
     ) {
         let (rules, rollout) = (Flag.Field.rules.rawValue, Flag.Field.rollout.rawValue)
@@ -49,7 +50,14 @@ struct FlagView {
         let others = ObjectFields.audienceNames + [Flag.Field.onVariation.rawValue]
         let editsGroup = hasOneGroup && (sendsShare || others.contains(where: sends))
         let group =
-            editsGroup ? FileGroup(in: self.flag, for: item, after: base, hasRun: hasRun) : nil
+            editsGroup
+            ? FileGroup(
+                in: self.flag,
+                for: item,
+                after: base,
+                hasEarlyAccess: hasEarlyAccess,
+                hasRun: hasRun
+            ) : nil
         // Files that ignore the rules leave it to them who the rollout is for.
         let mayAdd = statesRules && group?.canBeAdded(withNewShare: sendsShare) == true
         self.group = group?.isAbsent == false || mayAdd ? group : nil

@@ -17,6 +17,8 @@ struct ObjectMerge {
     private(set) var merged: Value?
     /// `nil` if the files have not changed the object.
     private(set) var edit: SourceEdit?
+    /// The earlier sets to whose values the files return.
+    private(set) var resumed: Set<Revision> = []
 
     private let object: ChangedObject
     private let file: ObjectFields
@@ -29,6 +31,7 @@ struct ObjectMerge {
     private let waits: Bool
     private let isScheduled: Bool
     private let schedules: Set<Revision>
+    private let proposals: Set<Revision>
     /// The object in the cluster, and as the files would leave it; empty if they are equal.
     private let live: ObjectFields
     private let wanted: ObjectFields
@@ -42,7 +45,7 @@ struct ObjectMerge {
     ///   - flag: the object in the cluster, if it is a flag.
     ///   - view: that flag, if the files see it in another form.
     ///   - protected: the differences that rollbacks and schedules explain.
-    ///   - schedules: those that still wait.
+    ///   - waiting: the schedules and the other proposals that can still run.
     init(
         _ object: ChangedObject,
         in file: ObjectFields,
@@ -53,13 +56,14 @@ struct ObjectMerge {
         view: FlagView?,
         for request: ApplyRequest,
         protected: [String: DriftCause],
-        schedules: Set<Revision>,
+        waiting: (schedules: Set<Revision>, proposals: Set<Revision>),
         hasRun: SourceMerge.HasRun,
         isOwed: SourceMerge.IsOwed
     ) {
         (self.object, self.file, self.base, self.change) = (object, file, base, change)
         self.overwrites = request.overwrites
-        (self.schedules, self.recorded) = (schedules, recorded)
+        (self.schedules, self.proposals) = waiting
+        self.recorded = recorded
         self.isScheduled = !request.terms.at.isEmpty
         self.waits = request.terms.isProposal || !request.terms.at.isEmpty
         // Files without an audience do not differ from a flag whose rules store their last one.
@@ -163,7 +167,8 @@ struct ObjectMerge {
                 for name in names { self.causes[name] = .scheduled(set) }
                 continue
             }
-            self.warnings.append(.setHasNotRun(self.object.phrase(naming: names), set))
+            let warning: Phrase = self.proposals.contains(set) ? .setAwaitsApproval : .setHasNotRun
+            self.warnings.append(warning(self.object.phrase(naming: names), set))
         }
     }
 
@@ -182,6 +187,10 @@ struct ObjectMerge {
         let settled = self.base.map { $0.settled(key, present: present, hasRun) } ?? present
         self.record.earlier[key] = settled
         if let base {
+            let stage = base.pending(key, present: present, hasRun).dropFirst().first {
+                $0.value == self.record.hashes[key] && !ObjectFields.isList(name)
+            }?.stage.set
+            if let stage, !self.overwrites { self.resumed.insert(stage) }
             if isWhole ? base.hashes == self.record.hashes : base.matches(name, in: self.file) {
                 self.record.sets[key] = base.sets[key]
                 if let set = base.sets[key], isOwed(set, self.object, base.contestable(name)) {
@@ -194,6 +203,12 @@ struct ObjectMerge {
             } else if !isWhole, self.record.hashes[key] == settled {
                 // A revert only withdraws an edit that never took effect.
                 cause = cause ?? .unchanged
+            } else if !isWhole, let stage, !self.isScheduled, !self.overwrites,
+                cause?.isSchedule != true
+            {
+                // Nor does a revert bring a value now that was for a time.
+                cause = cause ?? .unchanged
+                self.record.resume(stage, for: key, of: base)
             } else if !isWhole {
                 // A new value is a decision after a rollback; one that is scheduled only anticipates the schedule.
                 // Files end only an "off" that they have had since; a merge keeps those in lists.
@@ -295,7 +310,13 @@ struct ObjectMerge {
             ?? ObjectFields(merge.document)
         for (name, digest) in digests {
             if result[name] != self.wanted[name] { self.causes[name] = .merged }
-            self.record.build(name, on: lasts[name]?.hash, of: base)
+            let present = SourceRecord.hash(of: name, in: self.live)
+            let settled = base.settled(name, present: present, hasRun)
+            // The revert of an edit that never took effect leaves nothing for a change set to write.
+            guard self.record.hashes[name] != settled || result[name] != self.live[name] else {
+                continue
+            }
+            self.record.build(name, on: lasts[name]?.hash, settled: settled, of: base)
             self.written.insert(name)
             guard self.waits else { continue }
             let adopted = self.adopting(
@@ -343,6 +364,7 @@ struct ObjectMerge {
     /// Notes what becomes of the lists of an edited object, for its schedules.
     private mutating func noteLists(of flag: Flag?) {
         guard self.edit != nil else { return }
+        self.edit?.stages = self.record.stages.mapValues { Set($0.map(\.set)) }
         for case (let name, .scheduled(let set)) in self.causes { self.edit?.awaited[name] = set }
         var (live, wanted) = (self.live, self.wanted)
         // A schedule has its lists in the stored form.

@@ -15,6 +15,7 @@ package struct ScheduleAmendment: Sendable {
     /// `nil` if the edits overrule nothing.
     ///
     /// - Parameters:
+    ///   - later: the source's schedules that run after it.
     ///   - settled: whether an object will match the files before the schedule runs.
     ///   - resent: the objects that the files schedule for the same time themselves.
     ///   - isMerged: whether the cluster merges the files' edits of an object's other elements into the schedule.
@@ -22,6 +23,7 @@ package struct ScheduleAmendment: Sendable {
         of stored: StoredChangeSet,
         in current: CurrentState,
         after edits: [ChangedObject: SourceEdit],
+        before later: Set<Revision>,
         settled: (ChangedObject) -> Bool,
         resent: Set<ChangedObject>,
         isMerged: (ChangedObject) -> Bool
@@ -34,7 +36,7 @@ package struct ScheduleAmendment: Sendable {
         }
         for (object, old) in runs {
             var new = old
-            if var edit = edits[object] {
+            if var edit = edits[object]?.leavingStage(stored.set.id, before: later) {
                 // A flag that a schedule creates or restores does not follow the present lists.
                 if object.kind == .flag, old.first?.statedFields?.names == nil { edit.lists = [:] }
                 let carried = try old.map { command throws(FlagsError) in

@@ -4,7 +4,7 @@ internal import Flags
 
 /// An object that a named source has changed since its last files.
 struct SourceEdit: Sendable {
-    let base: SourceRecord
+    var base: SourceRecord
     /// Empty if the object is pruned.
     let file: ObjectFields
     /// Whether it is a flag whose rules store groups.
@@ -13,6 +13,21 @@ struct SourceEdit: Sendable {
     var lists: [String: ListChange] = [:]
     /// The schedules to which the files leave a value, by the name of its field.
     var awaited: [String: Revision] = [:]
+
+    /// The schedules on which the file's value of a field was planned, by its key.
+    var stages: [String: Set<Revision>] = [:]
+
+    /// The edit without the fields for which a schedule is only a stage on the way to the file's value.
+    func leavingStage(_ set: Revision, before later: Set<Revision>) -> SourceEdit {
+        var edit = self
+        let names = Set(self.awaited.filter { later.contains($1) }.keys).union(
+            self.stages.filter { $1.contains(set) }.keys
+        )
+        for name in names where Flag.Field(rawValue: name) != nil && !ObjectFields.isList(name) {
+            edit.base.hashes[name] = SourceRecord.hash(of: name, in: self.file)
+        }
+        return edit
+    }
 
     /// The object that the file leads to.
     private var result: ObjectFields {

@@ -20,14 +20,17 @@ package struct SourceMerge: Sendable {
     package private(set) var newlyExported: Set<ChangedObject> = []
     /// The documents of the objects in which the lists of both sides were merged.
     package private(set) var merged: [ChangedObject: Value] = [:]
+    /// The earlier sets to whose values the files return.
+    package private(set) var resumed: Set<Revision> = []
     let request: ApplyRequest
     let current: CurrentState
     let exportedSegments: Set<ChangedObject>
     private let exportRevisions: [ChangedObject: Revision]
+    private let earlyAccess: Set<ChangedObject>
     /// The schedules that run before the files.
     private let anticipated: Set<Revision>
-    /// All schedules that wait.
-    private let schedules: Set<Revision>
+    /// All schedules that wait, and the other proposals.
+    private let waiting: (schedules: Set<Revision>, proposals: Set<Revision>)
     /// The flags of the files as they are before those schedules.
     private var today: [ChangedObject: Flag] = [:]
     /// The resources of all sources' records, by the name of the record.
@@ -45,12 +48,14 @@ package struct SourceMerge: Sendable {
 
     /// - Parameters:
     ///   - protected: the differences that rollbacks and schedules explain.
+    ///   - earlyAccess: the flags whose audience is a group that somebody has added.
     ///   - anticipated: the schedules that run before the files, in order.
     ///   - store: the state without them.
     package init(
         _ plan: FilePlan,
         records: SourceRecords,
         protected: DriftCauses,
+        earlyAccess: Set<ChangedObject>,
         anticipated: [StoredChangeSet],
         store: FlagStore,
         hasRun: HasRun,
@@ -58,12 +63,13 @@ package struct SourceMerge: Sendable {
     ) {
         self.request = plan.request
         (self.current, self.exportedSegments) = (plan.current, plan.exportedSegments)
-        self.exportRevisions = plan.exportRevisions
+        (self.exportRevisions, self.earlyAccess) = (plan.exportRevisions, earlyAccess)
         self.anticipated = Set(anticipated.map(\.set.id))
-        self.schedules = Set(
-            plan.desired.flags.prefix(1).flatMap {
-                store.schedules(of: $0.environment.organization)
-            }.map(\.set.id)
+        let sets = plan.desired.owners.prefix(1).flatMap(store.changeSets).filter {
+            $0.isWaiting && $0.conflict == nil
+        }
+        self.waiting = (
+            Set(sets.filter { $0.at != nil }.map(\.id)), Set(sets.filter { $0.at == nil }.map(\.id))
         )
         self.resources = records.resources
         self.stored = self.resources.compactMapValues(SourceRecord.init)
@@ -134,8 +140,11 @@ package struct SourceMerge: Sendable {
         )
     }
 
-    /// Whether the files are those that the source has sent last, and write nothing.
-    package var isRepetition: Bool { self.edited.isEmpty && self.written.isEmpty }
+    /// Whether the files differ from those that the source has sent last.
+    package var hasEdits: Bool { !self.edited.isEmpty }
+
+    /// Whether they do not, and write nothing.
+    package var isRepetition: Bool { !self.hasEdits && self.written.isEmpty }
 
     /// The flags that the files newly disable, and that they need not change for that.
     package var repeatedOffs: [ChangedObject] {
@@ -191,7 +200,7 @@ package struct SourceMerge: Sendable {
             }.keys
         )
         var amendments: [ScheduleAmendment] = []
-        for stored in schedules {
+        for (index, stored) in schedules.enumerated() {
             // No step prunes an object that a schedule has yet to create.
             for part in self.obsolete.isEmpty ? [] : self.current.joining(Array(stored.parts)) {
                 let id = SourceRecord.name(of: part.object)
@@ -202,6 +211,7 @@ package struct SourceMerge: Sendable {
                 of: stored,
                 in: self.current,
                 after: self.edited,
+                before: Set(schedules[(index + 1)...].map(\.set.id)),
                 settled: { !unsettled.contains($0) },
                 resent: hasSameTime(stored.set) ? self.written : [],
                 isMerged: { self.request.terms.at.isEmpty && isMerged($0, stored.set) }
@@ -282,6 +292,7 @@ package struct SourceMerge: Sendable {
             for: item,
             wanted: wanted ?? flag.definition,
             after: base,
+            hasEarlyAccess: self.earlyAccess.contains(item.object),
             hasRun: hasRun
         )
     }
@@ -311,7 +322,7 @@ package struct SourceMerge: Sendable {
                 view: view,
                 for: self.request,
                 protected: protected,
-                schedules: self.schedules,
+                waiting: self.waiting,
                 hasRun: hasRun,
                 isOwed: isOwed
             )
@@ -322,6 +333,7 @@ package struct SourceMerge: Sendable {
         if !merge.causes.isEmpty { self.causes[object] = merge.causes }
         (self.edited[object], self.merged[object]) = (merge.edit, merge.merged)
         self.warnings += merge.warnings
+        self.resumed.formUnion(merge.resumed)
         guard !merge.isLeftOut else { return }
         if base == nil, let other = self.stored[id] {
             self.warnings.append(.takenFromSource(other.source, object.phrase(naming: [])))

@@ -90,12 +90,19 @@ struct SourceRecord: Equatable, Sendable {
     ///
     /// - Parameter present: the hash of its value in the cluster.
     func settled(_ key: String, present: String?, _ hasRun: SourceMerge.HasRun) -> String? {
-        var value = self.hashes[key]
-        for stage in self.allStages(of: key) {
-            if hasRun(stage.set, value == present) { break }
-            value = stage.earlier
-        }
-        return value
+        self.pending(key, present: present, hasRun).last.map(\.stage.earlier) ?? self.hashes[key]
+    }
+
+    /// The sets since then, the last one first, each with the hash of the value that it was to write.
+    func pending(
+        _ key: String,
+        present: String?,
+        _ hasRun: SourceMerge.HasRun
+    ) -> [(stage: Stage, value: String?)] {
+        let stages = self.allStages(of: key)
+        return zip(stages, [self.hashes[key]] + stages.map(\.earlier)).prefix {
+            !hasRun($0.set, $1 == present)
+        }.map { ($0, $1) }
     }
 
     /// Keeps what the last record knows about the schedules on which the files are planned, because they can still fail.
@@ -113,8 +120,7 @@ struct SourceRecord: Equatable, Sendable {
     }
 
     /// Notes the version of a list whose edits are written, and keeps the last that took effect if that one still waits.
-    mutating func build(_ name: String, on hash: String?, of last: SourceRecord) {
-        let settled = self.earlier[name]
+    mutating func build(_ name: String, on hash: String?, settled: String?, of last: SourceRecord) {
         self.earlier[name] = hash
         guard let set = last.sets[name], hash == last.hashes[name], settled != hash else { return }
         self.stages[name] = [Stage(set: set, earlier: settled)]

@@ -38,6 +38,10 @@ extension Phrase {
         es:
             "el conjunto de cambios {0} se canceló o se detuvo, y estos archivos envían de nuevo cambios suyos: {1}"
     )
+    static let setAwaitsApproval = Phrase(
+        en: "the files sent {0} in proposal {1}, which still waits for approval",
+        es: "los archivos enviaron {0} en la propuesta {1}, que aún espera aprobación"
+    )
     static let filesEndStop = Phrase(
         en: "the files change {0}, which ends what revision {1} turned off",
         es: "los archivos cambian {0}, lo que vuelve a encender lo que apagó la revisión {1}"
