@@ -216,7 +216,7 @@ struct MandateTests {
         )
         #expect(
             try team.ben.refusal("schedule take-over \(old)").contains(
-                "not the ID of an open proposal"
+                "was replaced by change set \(new)"
             )
         )
         try team.ben.run("proposal approve \(new)")
