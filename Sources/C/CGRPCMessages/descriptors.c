@@ -5510,7 +5510,8 @@ static const cgrpc_file files[] = {
         "",
         "bandera.flags.v1.Resource "
         "bandera.flags.v1.ResourceEdit "
-        "bandera.flags.v1.ResourceChange ",
+        "bandera.flags.v1.ResourceChange "
+        "bandera.flags.v1.SwitchIntent ",
         "\012"
         " bandera/flags/v1/resources.proto\022\020bandera.flags.v1\032\034bandera/flags/v1/flags.proto\042\204\002\012"
         "\010Resource\022$\012"
@@ -5535,9 +5536,13 @@ static const cgrpc_file files[] = {
         "\012"
         "permission\030\003 \001(\011B\000R\012"
         "permission\022\034\012"
-        "\010recorded\030\004 \001(\010B\000R\010recordedBg\012"
-        "\020bandera.flags.v1B\016ResourcesProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\274\012"
-        "\012"
+        "\010recorded\030\004 \001(\010B\000R\010recorded\042\222\001\012"
+        "\014SwitchIntent\022\020\012"
+        "\002on\030\001 \001(\010B\000R\002on\022\026\012"
+        "\005users\030\002 \003(\011B\000R\005users\022\036\012"
+        "\011companies\030\003 \003(\011B\000R\011companies\0226\012"
+        "\011exception\030\004 \001(\0132\026.bandera.flags.v1.RuleB\000R\011exception:\000Bg\012"
+        "\020bandera.flags.v1B\016ResourcesProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\231\015\012"
         "p\012"
         "\001\014\022\003\000\000\000\032f Resources: small documents that the cluster replicates, and that only the service layer understands.\012"
         "\012"
@@ -5591,8 +5596,23 @@ static const cgrpc_file files[] = {
         "\012"
         "w\012"
         "\004\004\002\002\003\022\003\000\000\000\032j Whether changes of `content` get rows in the history. Only such a change counts for the quota of writes.\012"
+        "\012"
+        "\202\001\012"
+        "\002\004\003\022\003\000\000\000\032w A request to turn a flag on for users and companies, or off for anybody. An \042off\042 that names nobody is for everybody.\012"
+        "\012"
+        ")\012"
+        "\004\004\003\002\000\022\003\000\000\000\032\034 Whether they get the flag.\012"
+        "\012"
+        "$\012"
+        "\004\004\003\002\001\022\003\000\000\000\032\027 The IDs of the users.\012"
+        "\012"
+        "(\012"
+        "\004\004\003\002\002\022\003\000\000\000\032\033 The IDs of the companies.\012"
+        "\012"
+        "[\012"
+        "\004\004\003\002\003\022\003\000\000\000\032N The rule that turns the flag off for another group; absent if there is none.\012"
         "b\006proto3",
-        2119,
+        2617,
     },
     {
         "bandera/client/v1/commands.proto",
@@ -5758,7 +5778,7 @@ static const cgrpc_file files[] = {
         "B\000R\006offset\022.\012"
         "\005parts\030\004 \003(\0132\026.bandera.v1.ChangePartB\000R\005parts\022\026\012"
         "\005bytes\030\005 \001(\015"
-        "B\000R\005bytes:\000\042\277\002\012"
+        "B\000R\005bytes:\000\042\371\002\012"
         "\020ChangeSubmission\022\042\012"
         "\014organization\030\001 \001(\011R\014organization\0226\012"
         "\007portion\030\002 \001(\0132\034.bandera.v1.ChangeSetPortionR\007portion\022\024\012"
@@ -5769,7 +5789,9 @@ static const cgrpc_file files[] = {
         "\010replaces\030\007 \001(\004B\000R\010replaces\022!\012"
         "\013source_name\030\010 \001(\011B\000R\012"
         "sourceName\022\036\012"
-        "\011mergeable\030\011 \001(\010B\000R\011mergeable:\000B\013\012"
+        "\011mergeable\030\011 \001(\010B\000R\011mergeable\0228\012"
+        "\006intent\030\012"
+        " \001(\0132\036.bandera.flags.v1.SwitchIntentB\000R\006intent:\000B\013\012"
         "\011scheduled\042E\012"
         "\013ChangeSetId\022\042\012"
         "\014organization\030\001 \001(\011R\014organization\022\020\012"
@@ -5981,7 +6003,7 @@ static const cgrpc_file files[] = {
         "\012"
         "bandera.v1B\015"
         "CommandsProtoP\001Z1bandera.example/proto/bandera/client/v1;banderav1\252\002\012"
-        "Bandera.V1J\236k\012"
+        "Bandera.V1J\301k\012"
         "Y\012"
         "\001\014\022\003\000\000\000\032O The messages of `Flags/Write`: the commands that change the replicated state.\012"
         "\012"
@@ -6250,6 +6272,9 @@ static const cgrpc_file files[] = {
         "\012"
         "!\012"
         "\004\004\004\002\010\022\003\000\000\000\032\024 As in `ChangeSet`.\012"
+        "\012"
+        "!\012"
+        "\004\004\004\002\011\022\003\000\000\000\032\024 As in `ChangeSet`.\012"
         "\012"
         "%\012"
         "\002\004\005\022\003\000\000\000\032\032 Identifies a change set.\012"
@@ -6575,7 +6600,7 @@ static const cgrpc_file files[] = {
         "*\012"
         "\004\004/\002\002\022\003\000\000\000\032\035 The least role that has it.\012"
         "b\006proto3",
-        24378,
+        24471,
     },
     {
         "bandera/client/v1/drills.proto",
@@ -8775,7 +8800,7 @@ static const cgrpc_file files[] = {
     },
     {
         "bandera/flags/v1/changesets.proto",
-        "",
+        "bandera/flags/v1/resources.proto ",
         "",
         "bandera.flags.v1.ChangeSetState "
         "bandera.flags.v1.ChangeSet "
@@ -8783,7 +8808,8 @@ static const cgrpc_file files[] = {
         "bandera.flags.v1.ChangeTally "
         "bandera.flags.v1.ChangeConflict ",
         "\012"
-        "!bandera/flags/v1/changesets.proto\022\020bandera.flags.v1\042\330\011\012"
+        "!bandera/flags/v1/changesets.proto\022\020bandera.flags.v1\032 bandera/flags/v1/resources.proto\042\222\012"
+        "\012"
         "\011ChangeSet\022\020\012"
         "\002id\030\001 \001(\004B\000R\002id\022\042\012"
         "\014organization\030\002 \001(\011R\014organization\0226\012"
@@ -8824,7 +8850,8 @@ static const cgrpc_file files[] = {
         "\011id_counts\030\036 \003(\0132\035.bandera.flags.v1.ChangeTallyB\000R\010idCounts\022%\012"
         "\015"
         "confirmed_ids\030\037 \003(\011B\000R\014confirmedIds\0223\012"
-        "\024confirmed_exclusions\030  \003(\011B\000R\023confirmedExclusions:\000B\013\012"
+        "\024confirmed_exclusions\030  \003(\011B\000R\023confirmedExclusions\0228\012"
+        "\006intent\030! \001(\0132\036.bandera.flags.v1.SwitchIntentB\000R\006intent:\000B\013\012"
         "\011scheduledB\012"
         "\012"
         "\010finished\042Y\012"
@@ -8856,7 +8883,7 @@ static const cgrpc_file files[] = {
         "\030CHANGE_SET_STATE_APPLIED\020\004\022\036\012"
         "\032CHANGE_SET_STATE_CANCELLED\020\005\022\033\012"
         "\027CHANGE_SET_STATE_FAILED\020\006\032\000Bh\012"
-        "\020bandera.flags.v1B\017ChangeSetsProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\235\042\012"
+        "\020bandera.flags.v1B\017ChangeSetsProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\217#\012"
         "a\012"
         "\001\014\022\003\000\000\000\032W Change sets: changes of one organization that take effect together, at once or later.\012"
         "\012"
@@ -8983,6 +9010,9 @@ static const cgrpc_file files[] = {
         "'\012"
         "\004\004\000\002\037\022\003\000\000\000\032\032 The same for exclusions.\012"
         "\012"
+        "p\012"
+        "\004\004\000\002 \022\003\000\000\000\032c The request of a switch, if its changes follow from that and from the flag as it is when it runs.\012"
+        "\012"
         "3\012"
         "\002\004\001\022\003\000\000\000\032( An approval of a scheduled change set.\012"
         "\012"
@@ -9039,7 +9069,7 @@ static const cgrpc_file files[] = {
         "K\012"
         "\004\004\003\002\010\022\003\000\000\000\032> The first ID of a segment for which the two do the opposite.\012"
         "b\006proto3",
-        6477,
+        6683,
     },
     {
         "bandera/client/v1/changes.proto",

@@ -97,6 +97,7 @@ extension FlagStore {
     ) -> FlagStore {
         guard var stored = self.schedule(of: parts, at: time, stamp) else { return self }
         (stored.set.source, stored.set.succession) = (origin.source, origin.succession)
+        stored.set.intent = origin.intent
         var store = self
         _ = store.keep(stored)
         return store

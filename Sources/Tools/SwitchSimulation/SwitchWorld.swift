@@ -154,7 +154,7 @@ package struct SwitchWorld {
             home: Self.place.environment,
             source: draft.source
         )
-        (set.at, set.isMergeable) = (time, draft.isMergeable)
+        (set.at, set.isMergeable, set.intent) = (time, draft.isMergeable, draft.intent)
         if !draft.writes.isEmpty {
             try self.apply([.tenancy(TenancyCommand(kind: .submitChanges(set)))])
         }

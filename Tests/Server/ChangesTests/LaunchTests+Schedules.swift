@@ -47,7 +47,7 @@ extension LaunchTests {
 
     @Test func aScheduleThatFailsInTurnIsNotSaidToRun() throws {
         try self.run("flag on pay 10% --plan A --at 1h")
-        let later = try self.admin.run("flag on pay --user ana --at 2h")["id"]
+        let later = try self.admin.run("flag on pay --role QA --at 2h")["id"]
         let warnings = try self.admin.command("flag on pay 50% --plan A").error
         #expect(warnings.contains("this stops change set \(later)") && !warnings.contains("still"))
     }

@@ -201,7 +201,6 @@ struct MergeTests {
 
     @Test(arguments: [
         ["flag on pay --company a", "flag off pay --company a"],
-        ["flag off pay --company old", "flag off pay --company old,other"],
         ["flag on pay --plan A", "flag off pay --plan A"],
         ["flag on pay 20% --plan A", "flag on pay 30% --plan A"],
         ["flag override set pay on --for company=a", "flag off pay --company a"],
@@ -221,7 +220,6 @@ struct MergeTests {
     @Test(arguments: [
         ["flag on new --plan A --only", "flag on new --role QA"],
         ["flag on new 20% --plan A", "flag on new 30% --plan A"],
-        ["flag off new --user ana,eva", "flag on new --user ana"],
     ])
     func aScheduleStopsIfItsChangesDoNotShowWhatWasAsked(edits: [String]) throws {
         try self.run(

@@ -67,4 +67,16 @@ struct StagedLaunchTests {
         let outcome = try self.admin.addMember("eva").outcome(command, input: self.file(75))
         #expect(outcome.output.contains("50 -> 75") && outcome.error.contains("overrule"))
     }
+
+    @Test func aRevertEndsOnlyItsStageAfterAMove() throws {
+        try self.admin.run("schedule move \(self.stages[1]["change_set"]) --at 110m")
+        try self.commit(50)
+        #expect(try self.shares() == [0, 10, 50, 50])
+    }
+
+    @Test func aRevertEndsItsStageThatWasMoved() throws {
+        try self.admin.run("schedule move \(self.stages[2]["change_set"]) --at 170m")
+        try self.commit(50)
+        #expect(try self.shares() == [0, 10, 50, 50])
+    }
 }

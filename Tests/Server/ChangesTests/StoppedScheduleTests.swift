@@ -44,7 +44,7 @@ struct StoppedScheduleTests {
     @Test func filesThatWithdrawTheirProposalNameItsDependents() throws {
         try self.commit()
         let at = try self.commit(testers: "a", "--propose --at 1h").json["at"].string
-        let id = try self.admin.run("flag off pay --user b --at 2h")["id"]
+        let id = try self.admin.run("flag on pay --user b --role QA --at 2h")["id"]
         #expect(try self.commit("--propose --at \(at)").error.contains("change set \(id)"))
     }
 

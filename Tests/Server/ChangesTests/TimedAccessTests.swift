@@ -85,4 +85,93 @@ struct TimedAccessTests {
         try self.admin.run("flag on pay --user zoe")
         #expect(try self.admin.command("segment add block zoe").error.contains("stays on for"))
     }
+
+    /// A start for c1, a start for c2 and an end for c3, an hour apart.
+    private func scheduleThreeCompanies() throws -> [JSON] {
+        try self.admin.run("flag on pay --company c3")
+        return try ["on", "on", "off"].enumerated().map {
+            try self.admin.run("flag \($1) pay --company c\($0 + 1) --at \($0 + 1)h")["id"]
+        }
+    }
+
+    private func companies(after hours: Int) throws -> [Bool] {
+        self.admin.cluster.skip(.seconds(hours * 3_600 + 1))
+        return try (1...3).map { try self.gets("--user u --company c\($0)") }
+    }
+
+    @Test func anIncidentOfOneCompanyStopsOnlyItsOwnStart() throws {
+        let ids = try self.scheduleThreeCompanies()
+        let warning = try self.admin.command("flag off pay --company c1").error
+        #expect(ids.map { warning.contains("stops change set \($0)") } == [true, false, false])
+        #expect(!warning.contains("holds against"))
+        #expect(try self.companies(after: 3) == [false, true, false])
+    }
+
+    @Test func aStartIsMovedPastTheOthers() throws {
+        let ids = try self.scheduleThreeCompanies()
+        try self.admin.run("schedule move \(ids[0]) --at 4h")
+        #expect(try self.companies(after: 3) == [false, true, false])
+        #expect(try self.companies(after: 1) == [true, true, false])
+    }
+
+    @Test func aStartThatIsMovedAheadBringsNoOther() throws {
+        let ids = try self.scheduleThreeCompanies()
+        try self.admin.run("schedule move \(ids[1]) --at now")
+        #expect(try self.companies(after: 0) == [false, true, true])
+        #expect(try self.companies(after: 3) == [true, true, false])
+    }
+
+    @Test(arguments: ["--company c3", "--plan FREE", "--segment beta"])
+    func anEndOutlastsARejectedProposal(group: String) throws {
+        try self.admin.run("flag on pay --company c1,c2")
+        try self.admin.run("flag on pay --everybody")
+        let id = try self.admin.run("flag off pay --region DE --propose --at 1h")["id"]
+        try self.admin.run("flag off pay \(group) --at 2h")
+        try self.admin.addMember("bob").run("proposal reject \(id)")
+        #expect(try !self.gets("--user ana --company c3 --plan FREE", after: 2))
+        #expect(try self.gets("--user u --region DE"))
+    }
+
+    @Test func anEndOutlastsAnIncidentOfItsCompany() throws {
+        _ = try self.scheduleThreeCompanies()
+        try self.admin.run("flag off pay --company c3")
+        try self.admin.run("flag on pay --company c3")
+        #expect(try self.companies(after: 3) == [true, true, false])
+    }
+
+    @Test func aLaterStartEndsNoIncident() throws {
+        try self.admin.run("flag on pay --company c1")
+        try self.admin.run("flag off pay --company c1 --at 1h")
+        let id = try self.admin.run("flag on pay --company c1 --at 2h")["id"]
+        #expect(try self.admin.command("flag off pay --company c1").error.contains("set \(id)"))
+        #expect(try !self.gets("--user u --company c1", after: 2))
+    }
+
+    @Test func aStartTurnsNoFlagOn() throws {
+        try self.admin.run("flag create new")
+        let first = try self.admin.run("flag on new --everybody --rollout 10 --at 1h")["id"]
+        let id = try self.admin.run("flag on new --company c1 --at 2h")["id"]
+        #expect(try self.admin.command("schedule cancel \(first)").error.contains("set \(id)"))
+        self.admin.cluster.skip(.seconds(2 * 3_600 + 1))
+        #expect(try self.admin.run("flag get new")["enabled"] == false)
+    }
+
+    @Test(arguments: ["--company c1", "--plan FREE", ""], [false, true])
+    func anUndoEndsNoOffThatAColleagueHasRepeated(group: String, isColleague: Bool) throws {
+        try self.admin.run("flag on pay --everybody")
+        let id = try self.admin.run("flag off pay \(group)")["id"]
+        let other = isColleague ? try self.admin.addMember("bob") : self.admin
+        #expect(try other.run("flag off pay \(group)")["state"] == "unchanged")
+        let refusal = try self.admin.outcome("undo \(id) --yes").error
+        #expect(refusal.contains("bob") == isColleague)
+        #expect(try self.gets("--user u --company c1 --plan FREE") != isColleague)
+    }
+
+    @Test func anEndAlsoHoldsForAUserWhoWasOffWhenItWasScheduled() throws {
+        try self.admin.run("flag off pay --user ana")
+        let id = try self.admin.run("flag off pay --user ana,eva --at 1h")["id"]
+        #expect(try self.admin.command("flag on pay --user ana,eva").error.contains("set \(id)"))
+        #expect(try self.gets("--user ana"))
+        #expect(try !self.gets("--user ana", after: 1) && !self.gets("--user eva"))
+    }
 }

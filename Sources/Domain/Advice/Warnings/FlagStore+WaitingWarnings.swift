@@ -188,23 +188,16 @@ extension FlagStore {
     }
 
     /// Warnings about the schedules that were planned on a set that a command cancels or rejects.
-    ///
-    /// - Parameter isReplaced: whether another set takes its place.
     package func dependentWarnings(
         about command: Command,
-        isReplaced: Bool = false,
         to reader: Authority,
         show: (Timestamp) -> Phrase
     ) -> [Phrase] {
         guard let ended = self.changeSet(endedBy: command),
             reader.mayRead(ended)
         else { return [] }
-        var spared: [Revision] = []
-        if !isReplaced, case .tenancy(let tenancy) = command, case .cancelChangeSet = tenancy.kind {
-            spared = self.switches(outlasting: ended).map(\.set.id)
-        }
         let owner = ended.set.organization
-        let next = self.dependents(of: ended).filter { !spared.contains($0.set.id) }
+        let next = self.dependents(of: ended)
         let stopped = next.filter(\.mustStop).map(\.set.id)
         let inTurn = self.dependents(stoppedWith: stopped, of: owner).sorted { $0.key < $1.key }
             .compactMap { id, object in

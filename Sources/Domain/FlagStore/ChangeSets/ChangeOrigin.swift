@@ -10,6 +10,8 @@ package struct ChangeOrigin: Sendable {
     package var isScheduled: Bool
     /// `nil` unless it replaces a schedule with the same changes.
     package var succession: Succession?
+    /// As in `ChangeSet`, for a plan.
+    package var intent: SwitchIntent?
 
     package init(
         source: String = "",

@@ -4,8 +4,14 @@ internal import Merging
 
 /// The parts of a waiting set as an edit of one flag.
 extension Flag {
-    /// The flag with the fields and overrides that some parts of a set state.
+    /// The flag after some parts of a set, or after its intent.
     func stating(_ parts: [ChangePart], of set: ChangeSet) -> Flag {
+        (parts.isEmpty ? nil : set.intent.flatMap(self.switched))
+            ?? self.stating(exactly: parts, of: set)
+    }
+
+    /// The flag with the fields and overrides that some parts of a set state.
+    func stating(exactly parts: [ChangePart], of set: ChangeSet) -> Flag {
         var flag = self
         var overrides = Dictionary(self.targeting.overrides.map { ($0.place, $0) }) { $1 }
         for command in parts.flatMap(\.command.singleChanges) {

@@ -41,7 +41,8 @@ extension FlagStore {
             guard let stored, stored.set.state == state, stored.set.conflict == nil else {
                 return nil
             }
-            return stored.isSegmentPatch ? patchCount : stored.set.count
+            return stored.isSegmentPatch
+                ? patchCount : ((try? self.resolved(stored)) ?? stored).set.count
         }
         switch command.kind {
         case .submitChanges(let submission) where submission.at == nil && !isProposal:
@@ -91,7 +92,7 @@ extension FlagStore {
         (stored.set.source, stored.set.undoes) = (submission.source, submission.undoes)
         (stored.set.reason, stored.set.createdAt) = (stamp.reason, self.time)
         (stored.set.at, answer) = (submission.at, stored.set.id)
-        stored.set.sourceName = submission.sourceName
+        (stored.set.sourceName, stored.set.intent) = (submission.sourceName, submission.intent)
         if stamp.isProposal || submission.at != nil {
             (stored.set.home, stored.set.isMergeable) = (submission.home, submission.isMergeable)
             stored.set.state = stamp.isProposal ? .proposed : .scheduled
@@ -177,7 +178,7 @@ extension FlagStore {
         }
         let confirms =
             set.source == ChangeSet.confirmationSource
-            && !(set.confirmedIDs.isEmpty && set.confirmedExclusions.isEmpty)
+            && !(set.confirmedIDs.isEmpty && set.confirmedExclusions.isEmpty && set.intent == nil)
         guard !effects.isEmpty || set.state != .staging || confirms else {
             return self.discard(set)
         }
@@ -318,7 +319,7 @@ extension FlagStore {
             old.set.state == new.set.state && old.set.conflict == nil
                 && (old.set.author == new.set.author || !new.set.sourceName.isEmpty)
                 && old.set.at == new.set.at && old.set.isMergeable == new.set.isMergeable
-                && old.set.sourceName == new.set.sourceName
+                && old.set.sourceName == new.set.sourceName && old.set.intent == new.set.intent
                 && old.set.counts == new.set.counts && self.canStandIn(Mandate(of: old.set))
                 && old.parts.elementsEqual(new.parts) { $0.command == $1.command }
         }.map(\.set.id).min()

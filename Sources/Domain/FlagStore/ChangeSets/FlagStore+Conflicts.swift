@@ -108,9 +108,9 @@ extension FlagStore {
                     submission.time < set.createdAt
                     && segments.allSatisfy { claims.used.contains($0.change.object) }
                 if origin.isApproved || !isReviewed || wasShown {
-                    if rebased.portions != stored.portions { merged.append(rebased) }
+                    if rebased != stored { merged.append(rebased) }
                     // A schedule between the two, with which a switch was planned, can have stopped.
-                    guard set.isSwitch, !isMerged else { return nil }
+                    guard set.isSwitch, set.intent == nil, !isMerged else { return nil }
                     return self.conflict(of: stored, passingPlanned: shared, merged: merged).map {
                         (id, $0)
                     }
@@ -143,7 +143,7 @@ extension FlagStore {
                 conflict.isRollback = true
                 conflicts.append(conflict)
             }
-            if conflicts.isEmpty, rebased.portions != stored.portions { merged.append(rebased) }
+            if conflicts.isEmpty, rebased != stored { merged.append(rebased) }
             return conflicts.min { ($0.revision, $0.subject) < ($1.revision, $1.subject) }
                 .map { (id, $0) }
         }

@@ -65,7 +65,14 @@ extension FlagStore {
                 let before = row.before
             else { return false }
             let old = FlagShares(before)
-            return FlagShares(row.after).hasExceptions(beyond: old)
+            var after = row.after
+            // No user has two IDs of one level.
+            if let lists = stored.set.intent?.lists, lists.count == 1 {
+                for stop in after.stoppedLists(since: before) where stop.level == lists[0].level {
+                    after.unlist(Array(stop.ids), of: lists[0].level.attribute) { _ in true }
+                }
+            }
+            return FlagShares(after).hasExceptions(beyond: old)
                 && FlagShares(before.stating(Array(stored.parts), of: stored.set)).exceeds(old)
         }
     }

@@ -103,7 +103,16 @@ package struct Outlook: Sendable {
     /// Parts of a waiting set, as they will run after the earlier schedules.
     package func rebased(_ parts: [ChangePart], of set: ChangeSet) -> [ChangePart] {
         var outlook = self
-        return outlook.merged(parts, of: set).map { self.rebased($0, source: set.source) }
+        return outlook.merged(parts, of: set).parts.map { self.rebased($0, source: set.source) }
+    }
+
+    /// The same with the changes that a patch or an intent stands for by then.
+    package func resolved(_ parts: [ChangePart], of set: ChangeSet) throws(Refusal) -> [ChangePart]
+    {
+        var outlook = self
+        return try self.store.resolved(outlook.merged(parts, of: set)).parts.map {
+            self.rebased($0, source: set.source)
+        }
     }
 
     /// The waiting sets that conflict with a change that runs next; schedules have the edits of the earlier ones by then.
@@ -116,17 +125,19 @@ package struct Outlook: Sendable {
         let done = Set(self.sets.map(\.set.id))
         store.changeSets.remove(of: organization) { done.contains($0.id) }
         for stored in store.schedules(of: organization) {
-            let parts = outlook.merged(Array(stored.parts), of: stored.set)
-            guard !parts.elementsEqual(stored.parts) else { continue }
-            store.changeSets.replaceParts(of: StoredChangeSet(stored.set, portions: [parts]))
+            let merged = outlook.merged(Array(stored.parts), of: stored.set)
+            guard !merged.parts.elementsEqual(stored.parts) || merged.set != stored.set else {
+                continue
+            }
+            store.changeSets.replaceParts(of: merged)
         }
         return Set(
             store.consequences(in: organization, of: effects, planned: origin).conflicts.map(\.id)
         )
     }
 
-    /// The parts with the edits of the earlier schedules that were added after their set.
-    private mutating func merged(_ parts: [ChangePart], of set: ChangeSet) -> [ChangePart] {
+    /// Parts of a set, with the edits of the earlier schedules that were added after it.
+    private mutating func merged(_ parts: [ChangePart], of set: ChangeSet) -> StoredChangeSet {
         var stored = StoredChangeSet(set, portions: [parts])
         for index in self.runs.indices where set.lacksResults(of: self.runs[index].set) {
             guard !self.budget.isSpent else { break }
@@ -136,7 +147,7 @@ package struct Outlook: Sendable {
             _ = self.runs[index].merge.carry(changes, into: &stored, claims, keepsPatch: true)
             self.budget = self.runs[index].merge.budget
         }
-        return Array(stored.parts)
+        return stored
     }
 
     /// Runs parts of a set, and returns their effects; `nil` if they would fail.
@@ -151,7 +162,7 @@ package struct Outlook: Sendable {
         let cost = self.store.storedCount(byPatch: parts)
         self.storedIDs += cost
         guard cost == 0 || !self.isCutShort,
-            let parts = try? self.store.resolved(self.merged(parts, of: set))
+            let parts = try? Array(self.store.resolved(self.merged(parts, of: set)).parts)
         else { return nil }
         var run = ChangeSetRun(
             parts.count,
@@ -242,6 +253,7 @@ extension FlagStore {
         return self.schedules(of: organization).compactMap { later in
             // Plans leave out a set from the moment of its conflict.
             guard earlier.set.runsBefore(later.set), !later.isSegmentPatch,
+                later.set.canRely(on: earlier.set),
                 earlier.set.conflict.map({ later.set.id < $0.revision }) ?? true,
                 let claims = self.changeSets.claims[organization]?[later.set.id],
                 let (object, isShaped) = joined(claims).reliance(on: whole, under: self.rules),
@@ -268,13 +280,9 @@ extension FlagStore {
     }
 
     /// Stops the schedules whose results depend on a set that ends without running.
-    mutating func stopDependents(
-        of set: ChangeSet,
-        except spared: [Revision] = [],
-        _ stamp: CommandStamp
-    ) -> [Effect] {
+    mutating func stopDependents(of set: ChangeSet, _ stamp: CommandStamp) -> [Effect] {
         guard let earlier = self.changeSets[set.organization, set.id] else { return [] }
-        return self.dependents(of: earlier).filter { $0.mustStop && !spared.contains($0.set.id) }
+        return self.dependents(of: earlier).filter(\.mustStop)
             .flatMap { later -> [Effect] in
                 guard var stored = self.changeSets[set.organization, later.set.id] else {
                     return []
@@ -295,6 +303,11 @@ extension FlagStore {
 extension ChangeSet {
     /// Whether it is proposed, or was approved.
     package var isReviewed: Bool { self.state == .proposed || self.isApproved }
+
+    /// Whether its results can depend on an earlier schedule; one with an intent needs only what its reviewers saw of the value.
+    fileprivate func canRely(on earlier: ChangeSet) -> Bool {
+        self.intent.map { $0.isOn && self.isReviewed && !earlier.isSwitch } ?? true
+    }
 
     package func runsBefore(_ other: ChangeSet) -> Bool {
         (self.at ?? self.createdAt, self.id) < (other.at ?? other.createdAt, other.id)

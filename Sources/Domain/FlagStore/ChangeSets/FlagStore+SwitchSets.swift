@@ -84,7 +84,8 @@ extension FlagStore {
     /// Whether a set would make changes of an earlier one, or give a share to other groups without it.
     func repeats(_ earlier: StoredChangeSet, with claims: Claims, in later: StoredChangeSet) -> Bool
     {
-        guard self.movesGroups, earlier.set.wasSubmitted(before: later.set) else { return false }
+        guard self.movesGroups, later.set.intent == nil, earlier.set.wasSubmitted(before: later.set)
+        else { return false }
         if self.shapesShare(earlier, in: later) { return true }
         // Newer files amend the schedules of older ones themselves.
         if !later.set.source.isEmpty, !later.isSegmentPatch,
@@ -149,7 +150,7 @@ extension ChangeSet {
     package static let switchSource = "switch"
     /// The source of the sets that add IDs to a segment, or remove them.
     package static let listSource = "list"
-    /// The source of those that find all their IDs as they want them.
+    /// The source of those that find everything as they want it.
     package static let confirmationSource = "confirm"
     /// The source of the sets that apply files.
     package static let fileSource = "apply"

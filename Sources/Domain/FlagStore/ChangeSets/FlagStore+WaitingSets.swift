@@ -138,10 +138,7 @@ extension FlagStore {
             let message: Phrase = set.state == .applied ? .changeSetApplied : .changeSetEnded
             throw Refusal(code: .illegalTransition, message: message(id))
         }
-        let spared = self.changeSets[organization, id].map(self.switches(outlasting:)) ?? []
-        return spared.flatMap { self.replaceParts(of: $0) }
-            + self.stopDependents(of: set, except: spared.map(\.set.id), stamp)
-            + self.close(set, as: .cancelled, stamp)
+        return self.end(set, as: .cancelled, stamp)
     }
 
     /// The set under whose ID the changes of another went on last; that set itself if none has replaced it.
@@ -241,6 +238,31 @@ extension FlagStore {
             stamp
         )
         return [.proposal(proposal), row]
+    }
+}
+
+extension [ChangeSet] {
+    /// For each of these sets that was moved or taken over, the one that has taken its place.
+    package var successors: [Revision: ChangeSet] {
+        let ended = self.filter { $0.state == .cancelled }
+        guard !ended.isEmpty else { return [:] }
+        let byReason = Dictionary(self.map { (Phrase.replacedBy($0.id).english, $0) }) { $1 }
+        return Dictionary(ended.compactMap { old in byReason[old.problem].map { (old.id, $0) } }) {
+            $1
+        }
+    }
+
+    /// For each of those that was a schedule, the last ID of its changes; the newest set must come first.
+    package var movedSchedules: [Revision: Revision] {
+        let successors = self.successors
+        var last: [Revision: Revision] = [:]
+        for set in self where set.at != nil && set.conflict == nil {
+            guard let next = successors[set.id], next.at != nil || next.state == .applied else {
+                continue
+            }
+            last[set.id] = last[next.id] ?? next.id
+        }
+        return last
     }
 }
 

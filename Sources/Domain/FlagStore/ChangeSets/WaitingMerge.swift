@@ -6,10 +6,11 @@ internal import Merging
 ///
 /// It takes the sets in the order in which they run, because most were planned on the results of earlier schedules.
 struct WaitingMerge: Sendable {
-    /// The parts of an earlier schedule for one object, before and after the merge.
+    /// An earlier schedule and its parts for one object, before and after the merge.
     private struct Step {
         let set: ChangeSet
         let old: [ChangePart]
+        let merged: ChangeSet
         let new: [ChangePart]
     }
 
@@ -44,10 +45,12 @@ struct WaitingMerge: Sendable {
         )
         var merged: [ChangedObject: [ChangePart]] = [:]
         var conflicts: [ChangeConflict] = []
+        let original = stored.set
+        var set = original
         // The budget makes the order matter.
         for (object, changes) in changed.sorted(by: { $0.value[0].revision < $1.value[0].revision })
         {
-            let (set, parts) = (stored.set, own[object] ?? [])
+            let parts = own[object] ?? []
             if let patch = SegmentPatch(parts) {
                 merged[object] =
                     keepsPatch ? parts : self.parts(parts, of: patch, after: changes, &conflicts)
@@ -61,7 +64,7 @@ struct WaitingMerge: Sendable {
                 object.kind == .flag
                 ? self.flagParts(
                     parts,
-                    of: set,
+                    of: &set,
                     after: changes,
                     despite: found,
                     isEdit: isEdit,
@@ -83,9 +86,10 @@ struct WaitingMerge: Sendable {
         guard rewritten.isEmpty || self.rewrite(&stored, with: rewritten, claims) else {
             return self.marked(rewritten.keys.compactMap { changed[$0]?.conflict }, since: refusals)
         }
-        for (object, new) in merged where stored.set.at != nil {
+        stored.set.intent = set.intent
+        for (object, new) in merged where set.at != nil {
             self.steps[object, default: []].append(
-                Step(set: stored.set, old: own[object] ?? [], new: new)
+                Step(set: original, old: own[object] ?? [], merged: set, new: new)
             )
         }
         return []
@@ -139,10 +143,10 @@ struct WaitingMerge: Sendable {
         return difference
     }
 
-    /// The parts for a flag after its changes; `nil` if they conflict.
+    /// The parts for a flag after its changes; `nil` if they conflict. The set loses an intent that would pass a new stop.
     private mutating func flagParts(
         _ parts: [ChangePart],
-        of set: ChangeSet,
+        of set: inout ChangeSet,
         after changes: [Alteration],
         despite found: [ChangeConflict],
         isEdit: Bool,
@@ -158,8 +162,11 @@ struct WaitingMerge: Sendable {
                     with: FlagMerge.fields
                 )
         else { return found.isEmpty ? parts : nil }
-        var theirs = last.after
-        let stated = parts.editedFields ?? []
+        if let intent = set.intent, intent.isOn, last.after.stops(anyOf: intent, since: base) {
+            return nil
+        }
+        var (parts, theirs) = (parts, last.after)
+        var stated = parts.editedFields ?? []
         let steps = self.steps(before: set, of: changes[0].object)
         // The share of a switch is for the groups that its answer named.
         let hasOtherGroups =
@@ -167,7 +174,8 @@ struct WaitingMerge: Sendable {
             && FlagGroups(base).groups.map(\.condition.key)
                 != FlagGroups(theirs).groups.map(\.condition.key)
         let statesLists =
-            hasOtherGroups || !stated.isDisjoint(with: FlagPatch.lists.union([.overrides]))
+            hasOtherGroups || set.intent != nil
+            || !stated.isDisjoint(with: FlagPatch.lists.union([.overrides]))
         guard statesLists || mayRepeat, isEdit || stated == [.overrides],
             self.budget.spend(on: theirs, steps: steps.count)
         else {
@@ -177,8 +185,23 @@ struct WaitingMerge: Sendable {
             return isApart ? parts : nil
         }
         for step in steps {
-            base = base.stating(step.old, of: step.set)
-            theirs = theirs.stating(step.new, of: step.set)
+            let next = theirs.stating(step.new, of: step.merged)
+            // An "off" that the change has made already is no schedule's to end.
+            guard step.merged.intent?.isOn != false || next != theirs else { continue }
+            (base, theirs) = (base.stating(step.old, of: step.set), next)
+        }
+        if let intent = set.intent {
+            if theirs.switched(by: intent)?.passesStop(of: theirs, since: base) != false {
+                guard let own = base.parts(doing: intent, insteadOf: parts, of: set) else {
+                    return nil
+                }
+                (parts, stated, set.intent) = (own, own.editedFields ?? [], nil)
+            } else if !intent.isOn, set.at != nil, found.allSatisfy(\.onlyConcernsRecipients),
+                base.targeting.overrides.filter(\.isLocked)
+                    == theirs.targeting.overrides.filter(\.isLocked)
+            {
+                return parts
+            }
         }
         var mine = base.stating(parts, of: set).definition
         guard found.isEmpty || self.maySettle(found, with: rows, leadingTo: mine, of: set) else {
@@ -204,8 +227,10 @@ struct WaitingMerge: Sendable {
             merge.merged == theirs.definition && (!merge.repetitions.isEmpty || mine != asked)
             && (!isOfFiles || set.count <= parts.count)
         guard merge.conflicts.isEmpty, !isSpent,
-            isOfFiles || isStop || merge.repetitions.isSubset(of: [.enabled, .status])
+            isOfFiles || isStop || set.intent != nil
+                || merge.repetitions.isSubset(of: [.enabled, .status])
         else { return nil }
+        guard set.intent == nil else { return parts }
         // The removal of an override fails if they have moved it.
         if !stated.contains(.overrides) || theirs.targeting.overrides == base.targeting.overrides,
             theirs.stating(parts, of: set).definition == merge.merged
@@ -244,8 +269,8 @@ struct WaitingMerge: Sendable {
         let turnsOn =
             result.isServing
             && !self.steps(before: set, of: changes[0].object)
-                .reduce(after) { $0.stating($1.new, of: $1.set) }.isServing
-        guard !set.isMergeable || turnsOn else { return true }
+                .reduce(after) { $0.stating($1.new, of: $1.merged) }.isServing
+        guard !set.isMergeable && set.intent == nil || turnsOn else { return true }
         guard self.budget.spend(on: after) else { return false }
         let (old, new) = (FlagShares(before), FlagShares(after))
         guard !set.isSwitch else {
@@ -397,5 +422,13 @@ struct WaitingMerge: Sendable {
         else { return false }
         (stored, self.unfinishedBytes) = (result, all + growth)
         return true
+    }
+}
+
+extension ChangeConflict {
+    /// Whether it is only about the fields that say who gets a flag.
+    fileprivate var onlyConcernsRecipients: Bool {
+        !self.isRollback && !self.fields.isEmpty
+            && Set(FlagMerge.recipientFields.inOrder.map(\.rawValue)).isSuperset(of: self.fields)
     }
 }

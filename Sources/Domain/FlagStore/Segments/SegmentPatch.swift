@@ -164,8 +164,14 @@ extension FlagStore {
             ? [ChangePart(.putSegment(place, root))] : changes.map { ChangePart($0.command) }
     }
 
-    /// The same for a set, which then counts those parts.
-    func resolved(_ stored: StoredChangeSet) throws(Refusal) -> StoredChangeSet {
+    /// The same for a set, also one with an intent; it then counts those parts.
+    package func resolved(_ stored: StoredChangeSet) throws(Refusal) -> StoredChangeSet {
+        // The parts of a switch that runs at once are based on this state.
+        if let intent = stored.set.intent, stored.set.state != .staging || !stored.set.isSwitch {
+            return stored.with(portions: [
+                try self.resolved(Array(stored.parts), for: intent, of: stored.set)
+            ])
+        }
         guard stored.isSegmentPatch else { return stored }
         return stored.with(portions: [try self.resolved(Array(stored.parts))])
     }

@@ -91,7 +91,13 @@ extension FlagStore {
             lists += parts.map(\.object).filter { $0.kind == .segment }
         }
         // A set also depends on the segments of its flags, and on those beside its own, although it does not name them.
-        let flags = self.flags(dependingOn: lists, in: organization)
+        var flags = self.flags(dependingOn: lists, in: organization)
+        // A waiting set can give one of those lists to a further flag.
+        for claims in waiting.values where lists.contains(where: claims.used.contains) {
+            let own = claims.objects.keys.prefix(ChangeSetLimits.forecastPartsMax)
+            flags += own.filter { $0.kind == .flag }
+            objects.formUnion(Array(own) + claims.used)
+        }
         objects.formUnion(self.objects(usedBy: flags, in: organization))
         let found = added(about: objects)
         // Schedules of other objects can build on one that no longer runs.

@@ -128,6 +128,15 @@ extension Phrase {
             "its time passed before the cluster was restored: schedule it again if it is still wanted",
         es: "su hora pasó antes de restaurar el clúster: vuelve a programarlo si aún hace falta"
     )
+    static let offForSwitch = Phrase(
+        en: "flag {0} is off by then, and this only adds users to a flag that is on",
+        es:
+            "el flag {0} está desactivado para entonces, y esto solo añade usuarios a un flag activado"
+    )
+    static let switchPassesStop = Phrase(
+        en: "its companies would pass an exception of flag {0}",
+        es: "sus empresas pasarían por delante de una excepción del flag {0}"
+    )
     static let withEarlierParts = Phrase(
         en: "with the changes before it, {0}",
         es: "con los cambios anteriores, {0}"

@@ -312,6 +312,14 @@ extension SteeringCommand {
     }
 }
 
+extension SwitchIntent {
+    var formatLevel: UInt32 {
+        var level: UInt32 = 1
+        level = Swift.max(level, self.exception?.formatLevel ?? 1)
+        return level
+    }
+}
+
 extension ChangePart {
     var formatLevel: UInt32 {
         let level: UInt32 = 1
@@ -334,6 +342,8 @@ extension ChangeSubmission {
         if self.replaces != .zero { level = Swift.max(level, 4) }
         if !self.sourceName.isEmpty { level = Swift.max(level, 4) }
         if self.isMergeable { level = Swift.max(level, 5) }
+        if self.intent != nil { level = Swift.max(level, 5) }
+        level = Swift.max(level, self.intent?.formatLevel ?? 1)
         return level
     }
 }

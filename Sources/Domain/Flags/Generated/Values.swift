@@ -1866,6 +1866,70 @@ extension ResourceChange: Packed {
     }
 }
 
+/// A request to turn a flag on for users and companies, or off for anybody.
+///
+/// An "off" that names nobody is for everybody.
+package struct SwitchIntent: Hashable, Sendable {
+    /// Whether they get the flag.
+    package var isOn: Bool
+    /// The IDs of the users.
+    package var users: [String]
+    /// The IDs of the companies.
+    package var companies: [String]
+    /// The rule that turns the flag off for another group; absent if there is none.
+    package var exception: Rule?
+
+    package init(isOn: Bool, users: [String] = [], companies: [String] = [], exception: Rule? = nil)
+    {
+        self.isOn = isOn
+        self.users = users
+        self.companies = companies
+        self.exception = exception
+    }
+
+    /// Compares strings by their bytes, without Unicode normalization.
+    package static func == (lhs: Self, rhs: Self) -> Bool {
+        lhs.isOn == rhs.isOn && lhs.users.isSame(as: rhs.users)
+            && lhs.companies.isSame(as: rhs.companies) && lhs.exception == rhs.exception
+    }
+}
+
+extension SwitchIntent: Packed {
+    /// At least as many bytes as it takes on the wire.
+    package var packedBytesMax: Int {
+        fieldBytesMax * 4 + self.users.packedBytesMax + self.companies.packedBytesMax
+            + self.exception.packedBytesMax
+    }
+}
+
+extension SwitchIntent: Documented {
+    private static let names = ["on", "users", "companies", "exception"]
+
+    /// An object of `on`, `users`, `companies`, `exception`.
+    package var document: Value {
+        .document([
+            "on": .bool(self.isOn), "users": .texts(self.users),
+            "companies": .texts(self.companies),
+            "exception": self.exception.map(\.document) ?? .null,
+        ])
+    }
+
+    /// Creates a value from its document.
+    package init(document: Value) throws(FlagsError) {
+        try self.init(try DocumentReader(document, "an intent", Self.names))
+    }
+
+    /// Reads the members, which may be among others.
+    init(_ reader: DocumentReader) throws(FlagsError) {
+        self.init(
+            isOn: try reader.bool("on"),
+            users: try reader.texts("users"),
+            companies: try reader.texts("companies"),
+            exception: try reader.itemIfAny("exception")
+        )
+    }
+}
+
 /// Consecutive parts of a change set.
 ///
 /// Only for nodes.
@@ -1924,6 +1988,8 @@ package struct ChangeSubmission: Hashable, Sendable {
     package var sourceName: String
     /// As in `ChangeSet`.
     package var isMergeable: Bool
+    /// As in `ChangeSet`.
+    package var intent: SwitchIntent?
 
     package init(
         organization: String,
@@ -1934,7 +2000,8 @@ package struct ChangeSubmission: Hashable, Sendable {
         undoes: Revision = .zero,
         replaces: Revision = .zero,
         sourceName: String = "",
-        isMergeable: Bool = false
+        isMergeable: Bool = false,
+        intent: SwitchIntent? = nil
     ) {
         self.organization = organization
         self.portion = portion
@@ -1945,6 +2012,7 @@ package struct ChangeSubmission: Hashable, Sendable {
         self.replaces = replaces
         self.sourceName = sourceName
         self.isMergeable = isMergeable
+        self.intent = intent
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -1953,7 +2021,7 @@ package struct ChangeSubmission: Hashable, Sendable {
             && lhs.home.isSame(as: rhs.home) && lhs.at == rhs.at
             && lhs.source.isSame(as: rhs.source) && lhs.undoes == rhs.undoes
             && lhs.replaces == rhs.replaces && lhs.sourceName.isSame(as: rhs.sourceName)
-            && lhs.isMergeable == rhs.isMergeable
+            && lhs.isMergeable == rhs.isMergeable && lhs.intent == rhs.intent
     }
 }
 
@@ -2095,6 +2163,9 @@ package struct ChangeSet: Hashable, Sendable {
     package var confirmedIDs: [String]
     /// The same for exclusions.
     package var confirmedExclusions: [String]
+    /// The request of a switch, if its changes follow from that and from the flag as it is when
+    /// it runs.
+    package var intent: SwitchIntent?
 
     package init(
         id: Revision,
@@ -2128,7 +2199,8 @@ package struct ChangeSet: Hashable, Sendable {
         firstID: Revision = .zero,
         idCounts: [ChangeTally] = [],
         confirmedIDs: [String] = [],
-        confirmedExclusions: [String] = []
+        confirmedExclusions: [String] = [],
+        intent: SwitchIntent? = nil
     ) {
         self.id = id
         self.organization = organization
@@ -2162,6 +2234,7 @@ package struct ChangeSet: Hashable, Sendable {
         self.idCounts = idCounts
         self.confirmedIDs = confirmedIDs
         self.confirmedExclusions = confirmedExclusions
+        self.intent = intent
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -2182,13 +2255,14 @@ package struct ChangeSet: Hashable, Sendable {
             && lhs.firstID == rhs.firstID && lhs.idCounts == rhs.idCounts
             && lhs.confirmedIDs.isSame(as: rhs.confirmedIDs)
             && lhs.confirmedExclusions.isSame(as: rhs.confirmedExclusions)
+            && lhs.intent == rhs.intent
     }
 }
 
 extension ChangeSet: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 32 + self.organization.packedBytesMax + self.source.packedBytesMax
+        fieldBytesMax * 33 + self.organization.packedBytesMax + self.source.packedBytesMax
             + self.reason.packedBytesMax + self.author.packedBytesMax
             + self.authorToken.packedBytesMax + self.environments.packedBytesMax
             + self.flags.packedBytesMax + self.counts.packedBytesMax + self.conflict.packedBytesMax
@@ -2197,6 +2271,7 @@ extension ChangeSet: Packed {
             + self.sourceName.packedBytesMax + self.listCounts.packedBytesMax
             + self.segments.packedBytesMax + self.idCounts.packedBytesMax
             + self.confirmedIDs.packedBytesMax + self.confirmedExclusions.packedBytesMax
+            + self.intent.packedBytesMax
     }
 }
 
@@ -2206,7 +2281,7 @@ extension ChangeSet: Documented {
         "at", "environments", "flags", "counts", "bytes", "conflict", "problem", "first_revision",
         "finished_at", "finished_by", "revision", "undoes", "home", "approved", "approvals",
         "source_name", "first_created_at", "mergeable", "list_counts", "segments", "first_id",
-        "id_counts", "confirmed_ids", "confirmed_exclusions",
+        "id_counts", "confirmed_ids", "confirmed_exclusions", "intent",
     ]
 
     /// An object of `id`, `organization`, `state`, `source`, `reason`, `author`,
@@ -2214,7 +2289,7 @@ extension ChangeSet: Documented {
     /// `conflict`, `problem`, `first_revision`, `finished_at`, `finished_by`, `revision`,
     /// `undoes`, `home`, `approved`, `approvals`, `source_name`, `first_created_at`,
     /// `mergeable`, `list_counts`, `segments`, `first_id`, `id_counts`, `confirmed_ids`,
-    /// `confirmed_exclusions`.
+    /// `confirmed_exclusions`, `intent`.
     package var document: Value {
         .document([
             "id": .whole(self.id.rawValue), "organization": .string(self.organization),
@@ -2234,6 +2309,7 @@ extension ChangeSet: Documented {
             "segments": .texts(self.segments), "first_id": .revision(self.firstID),
             "id_counts": .documents(self.idCounts), "confirmed_ids": .texts(self.confirmedIDs),
             "confirmed_exclusions": .texts(self.confirmedExclusions),
+            "intent": self.intent.map(\.document) ?? .null,
         ])
     }
 
@@ -2276,7 +2352,8 @@ extension ChangeSet: Documented {
             firstID: try reader.revision("first_id"),
             idCounts: try reader.items("id_counts"),
             confirmedIDs: try reader.texts("confirmed_ids"),
-            confirmedExclusions: try reader.texts("confirmed_exclusions")
+            confirmedExclusions: try reader.texts("confirmed_exclusions"),
+            intent: try reader.itemIfAny("intent")
         )
     }
 }

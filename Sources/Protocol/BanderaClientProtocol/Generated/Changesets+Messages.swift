@@ -58,6 +58,7 @@ extension ChangeSet: WireStruct {
         message.confirmed_ids = arena.strings(self.confirmedIDs)
         message.n_confirmed_exclusions = self.confirmedExclusions.count
         message.confirmed_exclusions = arena.strings(self.confirmedExclusions)
+        message.intent = self.intent?.build(in: arena)
     }
 
     package init(_ message: UnsafePointer<Bandera__Flags__V1__ChangeSet>) throws(WireError) {
@@ -127,7 +128,8 @@ extension ChangeSet: WireStruct {
                 raw.confirmed_exclusions,
                 max: 64,
                 "confirmed exclusions"
-            )
+            ),
+            intent: try readMessageIfAny(raw.intent)
         )
     }
 }

@@ -759,6 +759,7 @@ extension ChangeSubmission: WireStruct {
         message.replaces = self.replaces.rawValue
         message.source_name = arena.bytes(self.sourceName)
         message.mergeable = self.isMergeable ? 1 : 0
+        message.intent = self.intent?.build(in: arena)
     }
 
     package init(_ message: UnsafePointer<Bandera__V1__ChangeSubmission>) throws(WireError) {
@@ -773,7 +774,8 @@ extension ChangeSubmission: WireStruct {
             undoes: Revision(raw.undoes),
             replaces: Revision(raw.replaces),
             sourceName: try raw.source_name.identifier("source name"),
-            isMergeable: raw.mergeable != 0
+            isMergeable: raw.mergeable != 0,
+            intent: try readMessageIfAny(raw.intent)
         )
     }
 }

@@ -81,3 +81,30 @@ extension ResourceChange: WireStruct {
         )
     }
 }
+
+extension SwitchIntent: WireStruct {
+    package static func initialize(
+        _ message: UnsafeMutablePointer<Bandera__Flags__V1__SwitchIntent>?
+    ) {
+        bandera__flags__v1__switch_intent__init(message)
+    }
+
+    package func fill(_ message: inout Bandera__Flags__V1__SwitchIntent, in arena: Arena) {
+        message.on = self.isOn ? 1 : 0
+        message.n_users = self.users.count
+        message.users = arena.strings(self.users)
+        message.n_companies = self.companies.count
+        message.companies = arena.strings(self.companies)
+        message.exception = self.exception?.build(in: arena)
+    }
+
+    package init(_ message: UnsafePointer<Bandera__Flags__V1__SwitchIntent>) throws(WireError) {
+        let raw = message.pointee
+        self.init(
+            isOn: raw.on != 0,
+            users: try readIdentifiers(raw.n_users, raw.users, max: 64, "users"),
+            companies: try readIdentifiers(raw.n_companies, raw.companies, max: 64, "companies"),
+            exception: try readMessageIfAny(raw.exception)
+        )
+    }
+}

@@ -140,7 +140,7 @@ package struct ChangeDraft: Sendable {
     package var writes: [WriteRequest]
     /// The parts of a `SegmentPatch`, in place of `writes`; needs format level 5.
     var patch: [ChangePart] = []
-    /// The parts of a patch that changes nothing, and is recorded so that an undo leaves its IDs.
+    /// Parts that change nothing, and are recorded so that an undo leaves what they ask for.
     var confirmation: [ChangePart] = []
     /// As in `ChangeSet`.
     package var source: String
@@ -155,6 +155,8 @@ package struct ChangeDraft: Sendable {
     package var sourceName = ""
     /// As in `ChangeSet`; never set below format level 5.
     package var isMergeable = false
+    /// The same.
+    package var intent: SwitchIntent?
     /// The proposal or schedule that the set replaces; needs format level 4.
     package var replaces = Revision.zero
     /// Whether it only takes a feature from users; the rule that says so counts as no growth.

@@ -39,7 +39,8 @@ package struct PreparedChangeSet: Sendable {
             undoes: plan.undoes,
             replaces: plan.replaces,
             sourceName: plan.sourceName,
-            isMergeable: plan.isMergeable
+            isMergeable: plan.isMergeable,
+            intent: plan.intent
         )
         self.answer = ChangeResponse(plan, terms)
         let packed = self.cut(plan.parts)

@@ -32,8 +32,9 @@ extension ResubmitRequest: ChangeSetRequest {
         if let stored = store.changeSet(self.id, of: self.organization), stored.set.isWaiting,
             authority.mayRead(stored)
         {
-            parts = Array(stored.parts)
             isOutdated = stored.set.conflict != nil
+            parts = isOutdated ? [] : try self.parts(of: stored, in: context)
+            draft.intent = stored.set.intent
             draft.source = stored.set.source
             draft.sourceName = stored.set.sourceName
             draft.isMergeable = stored.set.isMergeable
@@ -88,6 +89,19 @@ extension ResubmitRequest: ChangeSetRequest {
             )
         }
         return draft
+    }
+
+    /// The parts of a set; those of an intent are for the flag at its new time.
+    private func parts(
+        of stored: StoredChangeSet,
+        in context: PlanningContext
+    ) throws(Status) -> [ChangePart] {
+        guard stored.set.intent != nil else { return Array(stored.parts) }
+        let then = try context.with(context.store.without(self.id, of: self.organization))
+            .anticipating(self.terms(in: context.store), of: self.organization)
+        return try context.advising { () throws(Refusal) in
+            Array(try then.store.resolved(stored).parts)
+        }
     }
 }
 

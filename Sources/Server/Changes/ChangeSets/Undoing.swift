@@ -114,12 +114,7 @@ struct Undoing {
         guard merge.overlap != .conflict else { return false }
         var wanted = try self.followingSource(merge.merged, of: present.definition, change)
         let confirmations = self.context.store.confirmations(of: present.key, in: environment)
-            .filter { set in
-                // A command that the caller has only run twice is one decision.
-                set.revision > change.revisions.upperBound
-                    && (set.source != ChangeSet.confirmationSource
-                        || set.author != self.context.caller.actor)
-            }
+            .filter { self.follows(change, $0) }
         if present.revision > change.revisions.upperBound || !confirmations.isEmpty {
             try self.keepLaterEdits(of: present.definition, in: &wanted, change, confirmations)
         }
@@ -262,6 +257,7 @@ struct Undoing {
         )
         .definition
         try since.checkStops(lackingIn: wanted)
+        try self.checkRepeatedStops(of: present, lackingIn: wanted, change, in: environment)
         if present.isArchived {
             if !later.isArchived, wanted == current { return }
             guard later.isArchived else { throw change.refusal(.undoConflict, "archived") }
@@ -288,6 +284,32 @@ struct Undoing {
             at: present.revision,
             in: environment
         )
+    }
+
+    /// Refuses to end an "off" that somebody has asked for again, which no row of the history shows.
+    private func checkRepeatedStops(
+        of present: Flag,
+        lackingIn wanted: FlagDefinition,
+        _ change: PastChange,
+        in environment: EnvironmentID
+    ) throws(Status) {
+        let result = present.with(wanted)
+        let shares = FlagShares(result)
+        for set in self.context.store.stops(of: present.key, in: environment)
+        where self.follows(change, set) {
+            guard let intent = set.intent, present.switched(by: intent) == present,
+                let again = result.switched(by: intent),
+                again.enabled != result.enabled || FlagShares(again).hasExceptions(beyond: shares)
+            else { continue }
+            throw change.refusal(.undoRepeatedOff, set.author, set.id.description)
+        }
+    }
+
+    /// Whether a set is a later decision than a change; a command that the caller has only run twice is one decision.
+    private func follows(_ change: PastChange, _ set: ChangeSet) -> Bool {
+        set.revision > change.revisions.upperBound
+            && (set.source != ChangeSet.confirmationSource
+                || set.author != self.context.caller.actor)
     }
 
     /// Gives a release the guardrails that it had before the change, if that replaced them.

@@ -91,9 +91,10 @@ extension ApplyRequest: ChangeSetRequest {
     fileprivate func asJob(_ context: PlanningContext) -> PlanningContext {
         guard self.comparesOnly, !self.sourceName.isEmpty, !self.terms.at.isEmpty,
             let owner = context.caller.scope(self.organization),
-            let last = context.store.changeSets(of: owner).first(where: {
+            let time = try? ScheduledTime(self.terms.at, of: owner, in: context)?.time,
+            case let own = context.store.changeSets(of: owner).filter({
                 $0.sourceName == self.sourceName && $0.isWaiting
-            })
+            }), let last = own.first(where: { $0.at == time }) ?? own.first
         else { return context }
         let caller = Caller(actor: last.author, authority: context.caller.authority)
         return PlanningContext(

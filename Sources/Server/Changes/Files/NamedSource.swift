@@ -63,12 +63,12 @@ struct NamedSource: Sendable {
                 anticipated: earlier,
                 store: store
             ) { id, hasValue in
-                guard let set = store.changeSet(id, of: owner).map({ sets.outcome(of: $0.set) })
+                guard let set = store.changeSet(id, of: owner)?.set
                 else { return true }
                 return set.state == .applied || anticipated.contains(id)
                     || hasValue && sets.hasSuccessor(set)
             } isOwed: { id, object, field in
-                guard let set = store.changeSet(id, of: owner).map({ sets.outcome(of: $0.set) }),
+                guard let set = store.changeSet(id, of: owner)?.set,
                     sets.isOwed(field, of: object, by: set)
                 else { return false }
                 if set.isLostSchedule { resent[object] = set.id }

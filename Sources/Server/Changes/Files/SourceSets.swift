@@ -17,26 +17,18 @@ struct SourceSets: Sendable {
     /// That of the files; `nil` is now.
     private let time: ScheduledTime?
     private let caller: Caller
+    private let replaced: Set<Revision>
+    private let moved: [Revision: Revision]
 
     init(named name: String, of owner: String, at time: ScheduledTime?, in context: PlanningContext)
     {
         self.all = context.store.changeSets(of: owner).filter { $0.sourceName == name }
         (self.time, self.caller) = (time, context.caller)
+        (self.replaced, self.moved) = (Set(self.all.successors.keys), self.all.movedSchedules)
     }
 
     /// Whether a set was taken over or moved, and so runs under the ID of the one that ended it.
-    func hasSuccessor(_ set: ChangeSet) -> Bool { self.successor(of: set) != nil }
-
-    /// The last successor of a set if that is lost, or else the set.
-    func outcome(of set: ChangeSet) -> ChangeSet {
-        let chain = sequence(first: set, next: self.successor)
-        return chain.suffix(1).first(where: \.isLostSchedule) ?? set
-    }
-
-    private func successor(of set: ChangeSet) -> ChangeSet? {
-        guard set.state == .cancelled else { return nil }
-        return self.all.last { $0.id > set.id && $0.createdAt == set.finishedAt }
-    }
+    func hasSuccessor(_ set: ChangeSet) -> Bool { self.replaced.contains(set.id) }
 
     /// Whether a set is for the time of the files.
     func hasSameTime(_ set: ChangeSet) -> Bool {
@@ -76,7 +68,7 @@ struct SourceSets: Sendable {
 
     /// Whether a set, or one that it replaced, was for a time, so that files for it can come from a repeated job.
     private func hasUsed(_ time: Timestamp, upTo last: ChangeSet) -> Bool {
-        self.all.contains { $0.at == time && self.outcome(of: $0).id == last.id }
+        self.all.contains { $0.at == time && self.moved[$0.id] ?? $0.id == last.id }
     }
 
     /// The jobs of several environments can share a name.

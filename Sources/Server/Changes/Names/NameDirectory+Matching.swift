@@ -87,14 +87,16 @@ extension NameDirectory {
         }
     }
 
-    /// Those of the first of some IDs of users that are companies; a number can be both, so it counts only if all are.
+    /// Those of some IDs of users that are companies; a number can be both, so it counts only if the first all are.
     func companies(among ids: [String]) -> [String] {
-        let texts = Array(ids.prefix(ChangeLimits.guessesMax))
-        let found = zip(texts, self.match(texts, .company, guesses: false)).filter { text, match in
+        let isCompany = { self.tenancy?.company($0, of: self.organization) != nil }
+        let first = Array(ids.prefix(ChangeLimits.guessesMax))
+        let found = zip(first, self.match(first, .company, guesses: false)).filter { text, match in
             if case .name = match { return true }
-            return self.tenancy?.company(text, of: self.organization) != nil
+            return isCompany(text)
         }.map(\.0)
-        return found.count == texts.count ? found : found.filter { Int($0) == nil }
+        let all = found + ids.dropFirst(first.count).filter(isCompany)
+        return found.count == first.count ? all : all.filter { Int($0) == nil }
     }
 
     /// The ID for a name; any other text stays as it is.

@@ -64,7 +64,7 @@ extension ChangePlan {
         self.source = draft.source
         self.undoes = draft.undoes
         self.sourceName = draft.sourceName
-        self.isMergeable = draft.isMergeable
+        (self.isMergeable, self.intent) = (draft.isMergeable, draft.intent)
         (self.replaces, self.succession) = (draft.replaces, succession)
         if draft.replaces != .zero { self.replacedState = present }
         (self.summary, self.confirmation) = (draft.summary, draft.confirmation)
@@ -224,7 +224,6 @@ extension PlanningContext {
         guard !keeps else { return (self.with(store), []) }
         let warnings = self.store.dependentWarnings(
             about: .tenancy(TenancyCommand(kind: .cancelChangeSet(organization, id))),
-            isReplaced: true,
             to: self.caller.authority
         ) { self.scheduledTime($0, of: organization) }
         return (self.with(store), warnings)

@@ -32,10 +32,8 @@ extension ChangePlan {
         self.isReviewed = set.isReviewed
         self.at = set.at.map { max($0, context.now) }
         self.warnOfEarlierSets(in: context)
-        var due = self.outlook.rebased(parts, of: set)
-        do { due = try self.before.resolved(due) } catch {
-            (due, self.problem) = ([], error.phrase)
-        }
+        var due: [ChangePart] = []
+        do { due = try self.outlook.resolved(parts, of: set) } catch { self.problem = error.phrase }
         if let patch = SegmentPatch(stored.parts) {
             self.patch = parts
             self.warn(context.warnings(aboutLate: patch, of: set))
@@ -67,7 +65,7 @@ extension ChangePlan {
             self.problem = self.problem ?? store.approvalRefusal(in: environment).phrase
         }
         self.conclude(
-            stored.isSegmentPatch ? due : parts,
+            stored.isSegmentPatch || set.intent != nil ? due : parts,
             leaving: run.store,
             proposer: set.at == nil ? nil : set.author,
             in: context

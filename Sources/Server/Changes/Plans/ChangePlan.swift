@@ -17,6 +17,7 @@ package struct ChangePlan: Sendable {
     var undoes = Revision.zero
     var sourceName = ""
     var isMergeable = false
+    var intent: SwitchIntent?
     /// As in `ChangeDraft`.
     var replaces = Revision.zero
     /// The state in which that still waits.
@@ -255,12 +256,13 @@ extension ChangePlan {
             ?? context.store
         guard others.hasWaitingChanges(in: organization) else { return }
         var next = self.after
-        let origin = ChangeOrigin(
+        var origin = ChangeOrigin(
             source: self.source,
             isApproved: proposer != nil || self.isReviewed || self.environmentToAsk != nil,
             isScheduled: self.at != nil,
             succession: self.succession
         )
+        origin.intent = self.intent
         // The dry run of a single write has done this.
         if self.isAtomic { next.follow(self.effects, of: organization, from: origin) }
         var intended = IntendedChange(asked, effects: self.effects)

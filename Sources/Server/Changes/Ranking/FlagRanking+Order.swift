@@ -5,40 +5,6 @@ internal import Merging
 
 /// The order of rows, as the switch and promotions change and compare it.
 extension FlagRanking {
-    /// Whether a list keeps its users as a rule; a release's audience and an override for everybody precede all rules.
-    var canMoveLists: Bool {
-        (self.flag.release == nil || self.flag.audience.isEverybody)
-            && !self.flag.targeting.overrides.contains {
-                $0.level < .plan && !$0.isLocked
-            }
-    }
-
-    /// Whether a row is behind an opposing one that need not go first.
-    func isHeldBack(_ row: RankedRow, at index: Int, unless goesFirst: (RankedRow) -> Bool) -> Bool
-    {
-        self.rows[..<index].contains { $0.opposes(row) && !goesFirst($0) }
-    }
-
-    /// Moves a row up to those that go first; only its own users can get other values.
-    ///
-    /// - Returns: the opposing rows that it had to pass although they go first.
-    @discardableResult
-    mutating func raise(_ index: Int, behind goesFirst: (RankedRow) -> Bool) -> [RankedRow] {
-        let row = self.rows.remove(at: index)
-        let end = self.rows[..<index].lastIndex(where: goesFirst).map { $0 + 1 } ?? 0
-        var ahead: [RankedRow] = []
-        var passed: [RankedRow] = []
-        for other in self.rows[..<end] {
-            if goesFirst(other) || !other.opposes(row), !passed.contains(where: other.conflicts) {
-                ahead.append(other)
-            } else {
-                passed.append(other)
-            }
-        }
-        self.rows.replaceSubrange(..<end, with: ahead + [row] + passed)
-        return passed.filter { goesFirst($0) && $0.opposes(row) }
-    }
-
     /// Whether another flag has its rows and groups, and differs only in orders that decide nothing.
     func isRearranged(in other: Flag) -> Bool {
         let ranking = FlagRanking(other)

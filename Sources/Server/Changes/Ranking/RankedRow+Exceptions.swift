@@ -16,24 +16,6 @@ extension RankedRow {
 
     /// The row for messages.
     var decider: Decider? { self.list.map(Decider.target) ?? self.own.map { .rule($0.rule) } }
-
-    /// The order of the switch: users, stopped companies, exceptions, companies, exceptions of plans, and the rest.
-    ///
-    /// - Parameter movesCompanies: whether the targets of companies can go behind an exception.
-    func outranks(_ row: RankedRow, movesCompanies: Bool) -> Bool {
-        if row.level == .user { return false }
-        if self.level == .user { return true }
-        if row.level == .company {
-            return self.stopsGroup && self.opposes(row)
-                && !["plan", "company"].contains(self.field)
-        }
-        guard let list = self.list else { return row.list != nil && self.isException }
-        guard self.level == .company else {
-            return !Audience.fields.contains { $0.attribute == list.field }
-        }
-        return row.field == "plan"
-            || row.listed["company"] == nil && (self.form == .override || !movesCompanies)
-    }
 }
 
 extension [RankedRow] {

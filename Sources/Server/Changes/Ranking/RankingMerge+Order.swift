@@ -56,7 +56,11 @@ extension RankingMerge {
         // Whoever named a user or a company in the source did not know of the target's exception.
         let yields = { (node: Node, other: Node) in
             !(node.isOwn && node.turnsOff)
-                && other.row.outranks(node.row, movesCompanies: canMove || node.inTarget != nil)
+                && other.row.outranks(
+                    node.row,
+                    movesCompanies: canMove || node.inTarget != nil,
+                    isNamed: \.isNamed
+                )
         }
         if second.turnsOff { return !yields(second, first) }
         return (first.turnsOff || first.isAdded) && yields(first, second)

@@ -53,32 +53,6 @@ extension FlagSwitch {
 }
 
 extension Flag {
-    /// The flag without the overrides that only kept a target ahead of a wider override that has ended.
-    func withoutSpareCopies(since before: Flag) -> Flag {
-        guard self.targeting.overrides != before.targeting.overrides else { return self }
-        let spare = before.copies(wherePassing: true).intersection(self.copies(wherePassing: false))
-        var flag = self
-        flag.targeting.overrides.removeAll(where: spare.contains)
-        return flag
-    }
-
-    /// The overrides that repeat a target, by whether they put its ID ahead of a list with another variation.
-    private func copies(wherePassing passes: Bool) -> Set<Override> {
-        let overrides = Set(self.targeting.overrides.filter { !$0.isLocked })
-        let targets = self.targeting.targets
-        var listed: Set<[String]> = []
-        let copies = targets.enumerated().flatMap { index, target -> [Override] in
-            guard let level = target.level else { return [] }
-            let ahead =
-                overrides.filter { $0.level < level }.map(\.variation)
-                + targets[..<index].filter { $0.field != target.field }.map(\.variation)
-            let isPassing = ahead.contains { $0 != target.variation }
-            let ids = target.values.filter { listed.insert([target.field, $0]).inserted }
-            return isPassing == passes ? ids.compactMap(target.override) : []
-        }
-        return overrides.intersection(copies)
-    }
-
     /// The flag with the overrides that an exception had turned into rules, if that has ended and no value changes.
     func restoringOverrides(since before: Flag) -> Flag {
         guard !self.movedOverrides.isEmpty else { return self }

@@ -62,6 +62,11 @@ struct FlagSwitch {
         } ?? []
     }
 
+    /// The rule that turns a flag off for its group.
+    func exception(of flag: Flag) -> Rule {
+        Rule(if: self.group.condition, serve: .variation(flag.offVariation))
+    }
+
     func applied(to flag: Flag) throws(Obstacle) -> Result {
         // Weights divide one group with one share, into which the switch joins lists.
         if self.isOn, !flag.targeting.weights.isEmpty, self.group.share < flag.rollout,
@@ -101,13 +106,17 @@ struct FlagSwitch {
         }
         var ranking = FlagRanking(flag)
         if let level {
-            try ranking.name(
-                named[0].texts,
-                at: level,
-                as: self.isOn ? flag.onVariation : flag.offVariation
-            )
+            let variation = self.isOn ? flag.onVariation : flag.offVariation
+            do {
+                try ranking.name(named[0].texts, at: level, as: variation, isNamed: \.isNamed)
+            } catch {
+                throw Obstacle(
+                    decider: error.stop.decider ?? .rollout,
+                    kind: .passed(company: error.id)
+                )
+            }
         } else if !self.isOn {
-            ranking.except(condition)
+            ranking.except(self.exception(of: flag), isNamed: \.isNamed)
         }
         return ranking.stored()
     }

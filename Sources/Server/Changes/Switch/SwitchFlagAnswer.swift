@@ -83,6 +83,14 @@ extension SwitchFlagRequest: ChangeSetRequest {
             source: ChangeSet.switchSource
         )
         draft.isMergeable = isMergeable && context.store.cluster.format >= FormatLevel.fifth
+        if context.store.cluster.format >= FormatLevel.fifth {
+            draft.intent = self.intent(of: switches, from: flag, to: wanted)
+        }
+        if let intent = draft.intent, wanted == flag, !self.terms.isLater,
+            present.isNewDecision(intent, about: flag, in: place)
+        {
+            draft.confirmation = commands.map { ChangePart($0) }
+        }
         if commands.isEmpty, !self.terms.at.isEmpty {
             draft.warnings.append(.nothingScheduled(self.key))
         }

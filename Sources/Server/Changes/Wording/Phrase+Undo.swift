@@ -40,6 +40,12 @@ extension Phrase {
         en: "revision {1} turned off {0} again; to end that, undo that revision",
         es: "la revisión {1} volvió a apagar {0}; para cambiarlo, deshaz esa revisión"
     )
+    static let undoRepeatedOff = Phrase(
+        en:
+            "{1} has asked for the same \"off\" of {0} since, in change set {2}; to end it for both, use 'flag on'",
+        es:
+            "{1} pidió después la misma desactivación de {0}, en el conjunto de cambios {2}; para terminarla para ambos, usa 'flag on'"
+    )
     static let editedAgain = Phrase(
         en: "this leaves out {0}, which somebody has edited again in {1} since",
         es: "esto omite a {0}, que alguien volvió a editar después en {1}"

@@ -72,7 +72,7 @@ package struct SourceMerge: Sendable {
             Set(sets.filter { $0.at != nil }.map(\.id)), Set(sets.filter { $0.at == nil }.map(\.id))
         )
         self.resources = records.resources
-        self.stored = self.resources.compactMapValues(SourceRecord.init)
+        self.stored = self.resources.compactMapValues(records.record)
         for item in anticipated.isEmpty ? [] : plan.desired.flags {
             self.today[item.object] = store.flag(item.environment, item.definition.key)?.flag
         }

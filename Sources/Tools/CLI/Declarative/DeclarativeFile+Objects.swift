@@ -56,6 +56,15 @@ extension DeclarativeFile {
         return definition
     }
 
+    /// The revision at which 'segment get' has written the file; `nil` for other files.
+    var readRevision: Revision? {
+        guard case .object(let members) = self.root.content,
+            case .scalar(.number(let number))? = members.first(where: { $0.name == "revision" })?
+                .node.content
+        else { return nil }
+        return UInt64(exactly: number).map { Revision($0) }
+    }
+
     /// Reads the plan of an experiment.
     func experimentPlan() throws(FileFailure) -> ExperimentPlan {
         try self.item(self.root.expandingTextForms, at: "")

@@ -1,3 +1,4 @@
+internal import Advice
 internal import BanderaClientProtocol
 internal import FlagStore
 internal import Flags
@@ -90,6 +91,16 @@ struct ScheduleRendering {
     /// Such as `update 2 flags: new_search, new_checkout`.
     static func summary(_ set: ChangeSet) -> String {
         let keys = set.flags + set.segments
+        if let intent = set.intent, let key = set.flags.first {
+            let lists = [("user", intent.users), ("company", intent.companies)].filter {
+                !$1.isEmpty
+            }
+            let whom =
+                lists.map { "\($0) \($1.shortList { $0 })" }
+                + (intent.exception.map { [$0.clauses.text] } ?? [])
+            return
+                "turn \(key) \(intent.isOn ? "on" : "off") for \(whom.isEmpty ? "everybody" : whom.joined(separator: "; "))"
+        }
         let shown = keys.prefix(3).joined(separator: ", ") + (keys.count > 3 ? ", …" : "")
         let counts = set.idCounts.isEmpty ? set.objectCounts : set.idCounts
         return self.text(counts) + (keys.isEmpty ? "" : ": \(shown)")

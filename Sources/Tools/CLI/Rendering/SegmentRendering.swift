@@ -30,7 +30,7 @@ enum SegmentRendering {
     static func document(_ response: SegmentsResponse) -> Document {
         let table = Table(
             [
-                .words("KEY"), .words("NAME"),
+                .words("KEY"), .words("NAME"), .words("OF"),
                 .numbers("INCLUDED"), .numbers("EXCLUDED"),
                 .numbers("RULES"), .words("UPDATED"),
                 .numbers("REVISION"),
@@ -38,7 +38,9 @@ enum SegmentRendering {
             rows: response.segments.map { segment in
                 let definition = segment.definition
                 return [
-                    definition.key, definition.name, String(definition.included.count),
+                    definition.key, definition.name,
+                    definition.attribute.isEmpty ? "user" : definition.attribute,
+                    String(definition.included.count),
                     String(definition.excluded.count), String(definition.rules.count),
                     segment.updatedAt.rfc3339, segment.revision.description,
                 ]

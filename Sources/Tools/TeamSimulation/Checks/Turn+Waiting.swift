@@ -7,6 +7,7 @@ extension Turn {
     func checkWaiting() {
         self.checkBlocking()
         self.checkLaterGains()
+        self.checkTimedAccess()
         if self.wasInInbox, let answer = self.answer {
             self.expect(
                 answer.isSuccess,
@@ -30,6 +31,29 @@ extension Turn {
             self.after.hasRun(first.id),
             .schedule,
             "a change that was shown as coming did not run: \(self.after.changeSet(first.id)?.problem ?? "")"
+        )
+    }
+
+    /// A scheduled switch for some IDs changes nobody else, and an "off" needs no other schedule.
+    private func checkTimedAccess() {
+        for (id, request) in self.journal.waiting
+        where request.call.switchedIDs != nil && request.call.body["on"] == false {
+            self.expect(
+                self.after.changeSet(id)?.conflict?.kind != ChangeSet.kind,
+                .schedule,
+                "the end of an access in step \(request.step) stopped with another schedule"
+            )
+        }
+        guard self.call == nil, case let ran = self.ran, ran.count == 1,
+            let ids = ran[0].request.call.switchedIDs, let id = ran[0].request.call.flag,
+            self.before.flag(id)?.isServing == true, !self.hasTimedCause(id)
+        else { return }
+        self.expect(
+            self.moves(of: id).allSatisfy {
+                !ids.isDisjoint(with: [$0.user.targetingKey, $0.user.company])
+            },
+            .switchLaws,
+            "step \(ran[0].request.step) changed \(id) for others than \(ids.sorted())"
         )
     }
 
@@ -87,5 +111,14 @@ extension Turn {
                 "no warning names \(id), which is now blocked: \(obstacle.cause(for: .platform).english)"
             )
         }
+    }
+}
+
+extension Call {
+    /// The users and companies of a switch that asks for nothing else.
+    fileprivate var switchedIDs: Set<String>? {
+        let ids = (self.body["users"].items + self.body["companies"].items).map(\.text)
+        let isPlain = ["only", "rollout_percentage"].allSatisfy { self.body[$0] == .null }
+        return self.operation == .switchFlag && isPlain && !ids.isEmpty ? Set(ids) : nil
     }
 }

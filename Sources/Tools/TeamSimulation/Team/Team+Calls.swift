@@ -25,7 +25,9 @@ extension Team {
             return self.chance(10)
                 ? self.rolloutOfImport(in: id.name) : onFlag("PATCH", "", self.patch(of: id))
         case .putFlag: return onFlag("PUT", "", self.definition(of: id))
-        case .switchFlag: return onFlag("POST", "/switch", self.switching())
+        case .switchFlag:
+            if flag?.isServing == true, self.chance(12) { self.queue += self.timedAccess(to: id) }
+            return onFlag("POST", "/switch", self.switching())
         case .undoLast: return onOrganization("POST", "/undo")
         case .archiveFlag: return onFlag("POST", "/archive")
         case .deleteFlag:

@@ -82,6 +82,34 @@ extension Team {
         return body.setting("on", to: true).setting("after_rollback", to: .bool(self.chance(70)))
     }
 
+    /// Starts and ends of the access of single customers, in any order, and then a change of one of them.
+    func timedAccess(to id: FlagID) -> [Call] {
+        let isGuarded = self.world.present.store.approvals(of: id.environment) > 0
+        let switches = (0..<self.pick([3, 4])).map { _ in
+            let whom: Value =
+                self.chance(70)
+                ? ["companies": [self.pick(["bank", "shop", "farm"])]] : ["users": self.users()]
+            let call = Call(
+                .switchFlag,
+                "POST",
+                "\(id.path)/switch",
+                whom.setting("on", to: .bool(self.chance(50))),
+                flag: id
+            )
+            return isGuarded ? call.adding("proposal") : call
+        }
+        let set =
+            "\(Self.organizationPath)/change-sets/$\(self.step + self.queue.count + self.pick([1, 2])).id"
+        var move = Call(.resubmit, "POST", "\(set)/resubmit").adding("at=\(self.pick([1, 4]))h")
+        if isGuarded { move = move.adding("proposal") }
+        return switches.dropLast().map { $0.adding("at=\(self.pick([1, 2, 3]))h") }
+            + [
+                self.pick(
+                    switches.suffix(1) + [move, Call(.cancelChangeSet, "POST", "\(set)/cancel")]
+                )
+            ]
+    }
+
     func override() -> Value {
         let subject: Value = self.pick([
             ["level": "company", "subject": "bank"], ["level": "plan", "subject": "PRO"],

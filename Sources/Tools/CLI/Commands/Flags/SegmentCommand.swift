@@ -55,7 +55,10 @@ struct SegmentCommand: AsyncParsableCommand {
                 )
             }
             let whole = self.file.map { file in
-                Result { try DeclarativeFile.read(file).segment(key) }
+                Result {
+                    let read = try DeclarativeFile.read(file)
+                    return (segment: try read.segment(key), revision: read.readRevision)
+                }
             }
             // The file of a list can also hold a whole segment, as any other does.
             if let file, case .failure = whole,
@@ -77,8 +80,17 @@ struct SegmentCommand: AsyncParsableCommand {
                 let lookup = try await session.client.segments(in: place).segments.lookup
                 let known = lookup(key)?.joined(lookup)
                 let wanted =
-                    replacement
+                    replacement?.segment
                     ?? changes.applied(to: known?.definition ?? SegmentDefinition(key: key))
+                // Scripts also restore saved files, so this is no refusal.
+                if let known, let read = replacement?.revision, read < known.revision,
+                    wanted != known.definition, self.change.basis.ifRevision == nil
+                {
+                    StandardStreams.warn(
+                        "\(known.updatedBy) changed segment \(key) after the file was read from it, and this replaces that change; "
+                            + "'--if-revision \(read)' refuses such a file"
+                    )
+                }
                 let parts = try CommandFailure.checking { () throws(FlagsError) in
                     try wanted.changes(in: place, lookup)
                 }

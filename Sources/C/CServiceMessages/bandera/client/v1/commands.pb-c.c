@@ -3197,7 +3197,7 @@ const ProtobufCMessageDescriptor bandera__v1__change_set_portion__descriptor =
   (ProtobufCMessageInit) bandera__v1__change_set_portion__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__v1__change_submission__field_descriptors[9] =
+static const ProtobufCFieldDescriptor bandera__v1__change_submission__field_descriptors[10] =
 {
   {
     "organization",
@@ -3307,10 +3307,23 @@ static const ProtobufCFieldDescriptor bandera__v1__change_submission__field_desc
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "intent",
+    10,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__V1__ChangeSubmission, intent),
+    &bandera__flags__v1__switch_intent__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__v1__change_submission__field_indices_by_name[] = {
   3,   /* field[3] = at_ms */
   2,   /* field[2] = home */
+  9,   /* field[9] = intent */
   8,   /* field[8] = mergeable */
   0,   /* field[0] = organization */
   1,   /* field[1] = portion */
@@ -3322,7 +3335,7 @@ static const unsigned bandera__v1__change_submission__field_indices_by_name[] = 
 static const ProtobufCIntRange bandera__v1__change_submission__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 9 }
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor bandera__v1__change_submission__descriptor =
 {
@@ -3332,7 +3345,7 @@ const ProtobufCMessageDescriptor bandera__v1__change_submission__descriptor =
   "Bandera__V1__ChangeSubmission",
   "bandera.v1",
   sizeof(Bandera__V1__ChangeSubmission),
-  9,
+  10,
   bandera__v1__change_submission__field_descriptors,
   bandera__v1__change_submission__field_indices_by_name,
   1,  bandera__v1__change_submission__number_ranges,

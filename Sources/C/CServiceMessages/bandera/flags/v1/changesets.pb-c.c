@@ -187,7 +187,7 @@ void   bandera__flags__v1__change_conflict__free_unpacked
   assert(message->base.descriptor == &bandera__flags__v1__change_conflict__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
-static const ProtobufCFieldDescriptor bandera__flags__v1__change_set__field_descriptors[32] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__change_set__field_descriptors[33] =
 {
   {
     "id",
@@ -573,6 +573,18 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__change_set__field_desc
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "intent",
+    33,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ChangeSet, intent),
+    &bandera__flags__v1__switch_intent__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__change_set__field_indices_by_name[] = {
   22,   /* field[22] = approvals */
@@ -596,6 +608,7 @@ static const unsigned bandera__flags__v1__change_set__field_indices_by_name[] = 
   20,   /* field[20] = home */
   0,   /* field[0] = id */
   29,   /* field[29] = id_counts */
+  32,   /* field[32] = intent */
   26,   /* field[26] = list_counts */
   25,   /* field[25] = mergeable */
   1,   /* field[1] = organization */
@@ -611,7 +624,7 @@ static const unsigned bandera__flags__v1__change_set__field_indices_by_name[] = 
 static const ProtobufCIntRange bandera__flags__v1__change_set__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 32 }
+  { 0, 33 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__change_set__descriptor =
 {
@@ -621,7 +634,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__change_set__descriptor =
   "Bandera__Flags__V1__ChangeSet",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__ChangeSet),
-  32,
+  33,
   bandera__flags__v1__change_set__field_descriptors,
   bandera__flags__v1__change_set__field_indices_by_name,
   1,  bandera__flags__v1__change_set__number_ranges,

@@ -142,6 +142,51 @@ void   bandera__flags__v1__resource_change__free_unpacked
   assert(message->base.descriptor == &bandera__flags__v1__resource_change__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
+void   bandera__flags__v1__switch_intent__init
+                     (Bandera__Flags__V1__SwitchIntent         *message)
+{
+  static const Bandera__Flags__V1__SwitchIntent init_value = BANDERA__FLAGS__V1__SWITCH_INTENT__INIT;
+  *message = init_value;
+}
+size_t bandera__flags__v1__switch_intent__get_packed_size
+                     (const Bandera__Flags__V1__SwitchIntent *message)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__switch_intent__descriptor);
+  return protobuf_c_message_get_packed_size ((const ProtobufCMessage*)(message));
+}
+size_t bandera__flags__v1__switch_intent__pack
+                     (const Bandera__Flags__V1__SwitchIntent *message,
+                      uint8_t       *out)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__switch_intent__descriptor);
+  return protobuf_c_message_pack ((const ProtobufCMessage*)message, out);
+}
+size_t bandera__flags__v1__switch_intent__pack_to_buffer
+                     (const Bandera__Flags__V1__SwitchIntent *message,
+                      ProtobufCBuffer *buffer)
+{
+  assert(message->base.descriptor == &bandera__flags__v1__switch_intent__descriptor);
+  return protobuf_c_message_pack_to_buffer ((const ProtobufCMessage*)message, buffer);
+}
+Bandera__Flags__V1__SwitchIntent *
+       bandera__flags__v1__switch_intent__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data)
+{
+  return (Bandera__Flags__V1__SwitchIntent *)
+     protobuf_c_message_unpack (&bandera__flags__v1__switch_intent__descriptor,
+                                allocator, len, data);
+}
+void   bandera__flags__v1__switch_intent__free_unpacked
+                     (Bandera__Flags__V1__SwitchIntent *message,
+                      ProtobufCAllocator *allocator)
+{
+  if(!message)
+    return;
+  assert(message->base.descriptor == &bandera__flags__v1__switch_intent__descriptor);
+  protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
+}
 static const ProtobufCFieldDescriptor bandera__flags__v1__resource__field_descriptors[7] =
 {
   {
@@ -397,5 +442,82 @@ const ProtobufCMessageDescriptor bandera__flags__v1__resource_change__descriptor
   bandera__flags__v1__resource_change__field_indices_by_name,
   1,  bandera__flags__v1__resource_change__number_ranges,
   (ProtobufCMessageInit) bandera__flags__v1__resource_change__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor bandera__flags__v1__switch_intent__field_descriptors[4] =
+{
+  {
+    "on",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__SwitchIntent, on),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "users",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__Flags__V1__SwitchIntent, n_users),
+    offsetof(Bandera__Flags__V1__SwitchIntent, users),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "companies",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Bandera__Flags__V1__SwitchIntent, n_companies),
+    offsetof(Bandera__Flags__V1__SwitchIntent, companies),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "exception",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__SwitchIntent, exception),
+    &bandera__flags__v1__rule__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned bandera__flags__v1__switch_intent__field_indices_by_name[] = {
+  2,   /* field[2] = companies */
+  3,   /* field[3] = exception */
+  0,   /* field[0] = on */
+  1,   /* field[1] = users */
+};
+static const ProtobufCIntRange bandera__flags__v1__switch_intent__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor bandera__flags__v1__switch_intent__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "bandera.flags.v1.SwitchIntent",
+  "SwitchIntent",
+  "Bandera__Flags__V1__SwitchIntent",
+  "bandera.flags.v1",
+  sizeof(Bandera__Flags__V1__SwitchIntent),
+  4,
+  bandera__flags__v1__switch_intent__field_descriptors,
+  bandera__flags__v1__switch_intent__field_indices_by_name,
+  1,  bandera__flags__v1__switch_intent__number_ranges,
+  (ProtobufCMessageInit) bandera__flags__v1__switch_intent__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

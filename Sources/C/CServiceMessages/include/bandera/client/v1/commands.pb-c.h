@@ -563,6 +563,10 @@ struct  Bandera__V1__ChangeSubmission
    * As in `ChangeSet`.
    */
   protobuf_c_boolean mergeable;
+  /*
+   * As in `ChangeSet`.
+   */
+  Bandera__Flags__V1__SwitchIntent *intent;
   Bandera__V1__ChangeSubmission__ScheduledCase scheduled_case;
   union {
     /*
@@ -574,7 +578,7 @@ struct  Bandera__V1__ChangeSubmission
 };
 #define BANDERA__V1__CHANGE_SUBMISSION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__v1__change_submission__descriptor) \
-    , {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0, 0, {0,NULL}, 0, BANDERA__V1__CHANGE_SUBMISSION__SCHEDULED__NOT_SET, {0} }
+    , {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0, 0, {0,NULL}, 0, NULL, BANDERA__V1__CHANGE_SUBMISSION__SCHEDULED__NOT_SET, {0} }
 
 
 /*

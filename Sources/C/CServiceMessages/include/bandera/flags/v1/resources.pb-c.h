@@ -19,6 +19,7 @@ PROTOBUF_C__BEGIN_DECLS
 typedef struct Bandera__Flags__V1__Resource Bandera__Flags__V1__Resource;
 typedef struct Bandera__Flags__V1__ResourceEdit Bandera__Flags__V1__ResourceEdit;
 typedef struct Bandera__Flags__V1__ResourceChange Bandera__Flags__V1__ResourceChange;
+typedef struct Bandera__Flags__V1__SwitchIntent Bandera__Flags__V1__SwitchIntent;
 
 
 /* --- enums --- */
@@ -119,6 +120,36 @@ struct  Bandera__Flags__V1__ResourceChange
     , {0,NULL}, 0,NULL, {0,NULL}, 0 }
 
 
+/*
+ * A request to turn a flag on for users and companies, or off for anybody. An "off" that names nobody is for everybody.
+ */
+struct  Bandera__Flags__V1__SwitchIntent
+{
+  ProtobufCMessage base;
+  /*
+   * Whether they get the flag.
+   */
+  protobuf_c_boolean on;
+  /*
+   * The IDs of the users.
+   */
+  size_t n_users;
+  ProtobufCBinaryData *users;
+  /*
+   * The IDs of the companies.
+   */
+  size_t n_companies;
+  ProtobufCBinaryData *companies;
+  /*
+   * The rule that turns the flag off for another group; absent if there is none.
+   */
+  Bandera__Flags__V1__Rule *exception;
+};
+#define BANDERA__FLAGS__V1__SWITCH_INTENT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__switch_intent__descriptor) \
+    , 0, 0,NULL, 0,NULL, NULL }
+
+
 /* Bandera__Flags__V1__Resource methods */
 void   bandera__flags__v1__resource__init
                      (Bandera__Flags__V1__Resource         *message);
@@ -176,6 +207,25 @@ Bandera__Flags__V1__ResourceChange *
 void   bandera__flags__v1__resource_change__free_unpacked
                      (Bandera__Flags__V1__ResourceChange *message,
                       ProtobufCAllocator *allocator);
+/* Bandera__Flags__V1__SwitchIntent methods */
+void   bandera__flags__v1__switch_intent__init
+                     (Bandera__Flags__V1__SwitchIntent         *message);
+size_t bandera__flags__v1__switch_intent__get_packed_size
+                     (const Bandera__Flags__V1__SwitchIntent   *message);
+size_t bandera__flags__v1__switch_intent__pack
+                     (const Bandera__Flags__V1__SwitchIntent   *message,
+                      uint8_t             *out);
+size_t bandera__flags__v1__switch_intent__pack_to_buffer
+                     (const Bandera__Flags__V1__SwitchIntent   *message,
+                      ProtobufCBuffer     *buffer);
+Bandera__Flags__V1__SwitchIntent *
+       bandera__flags__v1__switch_intent__unpack
+                     (ProtobufCAllocator  *allocator,
+                      size_t               len,
+                      const uint8_t       *data);
+void   bandera__flags__v1__switch_intent__free_unpacked
+                     (Bandera__Flags__V1__SwitchIntent *message,
+                      ProtobufCAllocator *allocator);
 /* --- per-message closures --- */
 
 typedef void (*Bandera__Flags__V1__Resource_Closure)
@@ -187,6 +237,9 @@ typedef void (*Bandera__Flags__V1__ResourceEdit_Closure)
 typedef void (*Bandera__Flags__V1__ResourceChange_Closure)
                  (const Bandera__Flags__V1__ResourceChange *message,
                   void *closure_data);
+typedef void (*Bandera__Flags__V1__SwitchIntent_Closure)
+                 (const Bandera__Flags__V1__SwitchIntent *message,
+                  void *closure_data);
 
 /* --- services --- */
 
@@ -196,6 +249,7 @@ typedef void (*Bandera__Flags__V1__ResourceChange_Closure)
 extern const ProtobufCMessageDescriptor bandera__flags__v1__resource__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__resource_edit__descriptor;
 extern const ProtobufCMessageDescriptor bandera__flags__v1__resource_change__descriptor;
+extern const ProtobufCMessageDescriptor bandera__flags__v1__switch_intent__descriptor;
 
 PROTOBUF_C__END_DECLS
 

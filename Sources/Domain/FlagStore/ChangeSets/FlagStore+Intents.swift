@@ -1,0 +1,70 @@
+internal import BanderaReleases
+package import Flags
+internal import Merging
+
+/// A switch with an intent is planned again when it runs, so it needs none of the schedules before it.
+extension FlagStore {
+    /// The parts that do what a switch asks for in this state; the stored ones if those do.
+    func resolved(
+        _ parts: [ChangePart],
+        for intent: SwitchIntent,
+        of set: ChangeSet
+    ) throws(Refusal)
+        -> [ChangePart]
+    {
+        guard let first = parts.first, let place = first.place,
+            let flag = self.flag(place, FlagKey(first.object.subject))?.flag
+        else { return parts }
+        // Its other users would get it too.
+        guard flag.isServing || !intent.isOn else {
+            throw Refusal(code: .illegalTransition, message: .offForSwitch(flag.key))
+        }
+        guard let own = flag.parts(doing: intent, insteadOf: parts, of: set) else {
+            throw Refusal(code: .illegalTransition, message: .switchPassesStop(flag.key))
+        }
+        return own
+    }
+
+    /// The applied switches that have turned a flag off for somebody, or found it so, and that nobody has undone.
+    package func stops(of key: FlagKey, in place: EnvironmentID) -> [ChangeSet] {
+        let applied = self.changeSets(of: place.organization).filter { $0.state == .applied }
+        let undone = Set(applied.map(\.undoes))
+        return applied.filter {
+            $0.intent?.isOn == false && $0.flags == [key.rawValue]
+                && $0.environments == [place.environment]
+                && undone.isDisjoint(with: [$0.id, $0.revision])
+        }
+    }
+}
+
+extension Flag {
+    /// At least one part that makes a request in this version; `nil` if it cannot be made.
+    func parts(
+        doing intent: SwitchIntent,
+        insteadOf old: [ChangePart],
+        of set: ChangeSet
+    )
+        -> [ChangePart]?
+    {
+        guard let place = old.first?.place, let wanted = self.switched(by: intent)?.definition
+        else { return nil }
+        // The removal of an override fails if that has ended.
+        let keepsOverrides = old.editedFields?.contains(.overrides) == false
+        if keepsOverrides, self.stating(exactly: old, of: set).definition == wanted { return old }
+        var patch = FlagPatch()
+        patch.targets = wanted.targeting.targets
+        if intent.isOn || intent.isForEverybody { patch.enabled = wanted.enabled }
+        let stated = [ChangePart(.updateFlag(place, self.key, patch))]
+        return self.parts(leadingTo: wanted, replacing: stated, writtenFor: self, in: place)
+            .enumerated().map { ChangePart($1.command, basedOn: $0 == 0 ? old[0].basedOn : nil) }
+    }
+
+    /// Whether it differs from an earlier version only by new exceptions.
+    func onlyStops(since earlier: Flag) -> Bool {
+        let (old, new) = (FlagShares(earlier), FlagShares(self))
+        return self.definition.changes(since: earlier.definition).isSubset(
+            of: FlagMerge.recipientFields
+        )
+            && new.hasExceptions(beyond: old) && new.onlyStops(since: old)
+    }
+}

@@ -1,0 +1,100 @@
+internal import BanderaReleases
+package import Flags
+
+/// The switch as the state machine makes it, from format level 5 on; a change of its results needs a new level.
+extension Flag {
+    /// The flag after a request; `nil` if a company would pass an exception that outranks it.
+    package func switched(by intent: SwitchIntent) -> Flag? {
+        var flag = self
+        // As in the plan, a second edit settles the form of the rules.
+        for (level, ids) in intent.lists {
+            guard
+                let next = flag.naming(ids, at: level, isOn: intent.isOn)?.naming(
+                    ids,
+                    at: level,
+                    isOn: intent.isOn
+                )
+            else { return nil }
+            flag = next
+        }
+        if let rule = intent.exception { flag = flag.excepting(rule).excepting(rule) }
+        if intent.isOn { (flag.enabled, flag.status) = (true, .active) }
+        if intent.isForEverybody { flag.enabled = false }
+        return flag.withoutSpareCopies(since: self)
+    }
+
+    /// Whether it has turned off one of the IDs of a request since another version.
+    package func stops(anyOf intent: SwitchIntent, since base: Flag) -> Bool {
+        self.stoppedLists(since: base).contains { row in
+            intent.lists.contains { row.level == $0.level && !row.ids.isDisjoint(with: $0.ids) }
+        }
+    }
+
+    private func naming(_ ids: [String], at level: OverrideLevel, isOn: Bool) -> Flag? {
+        var flag = self
+        flag.unlist(ids, of: level.attribute) { self.isOn($0) != isOn }
+        var ranking = FlagRanking(flag)
+        let variation = isOn ? flag.onVariation : flag.offVariation
+        do {
+            try ranking.name(ids, at: level, as: variation, isNamed: \.lacksHash)
+        } catch {
+            return nil
+        }
+        return ranking.stored { $0.openAudience { $0.clauses = $1 } }
+    }
+
+    private func excepting(_ rule: Rule) -> Flag {
+        var flag = self
+        if let field = rule.clauses.listedField {
+            flag.unlist(rule.clauses[0].texts, of: field, where: self.isOn)
+        }
+        var ranking = FlagRanking(flag)
+        ranking.except(rule, isNamed: \.lacksHash)
+        return ranking.stored { $0.openAudience { $0.clauses = $1 } }
+    }
+
+    /// The flag without the overrides that only kept a target ahead of a wider override that has ended.
+    package func withoutSpareCopies(since before: Flag) -> Flag {
+        guard self.targeting.overrides != before.targeting.overrides else { return self }
+        let spare = before.copies(wherePassing: true).intersection(self.copies(wherePassing: false))
+        var flag = self
+        flag.targeting.overrides.removeAll(where: spare.contains)
+        return flag
+    }
+
+    /// The overrides that repeat a target, by whether they put its ID ahead of a list with another variation.
+    private func copies(wherePassing passes: Bool) -> Set<Override> {
+        let overrides = Set(self.targeting.overrides.filter { !$0.isLocked })
+        let targets = self.targeting.targets
+        var listed: Set<[String]> = []
+        let copies = targets.enumerated().flatMap { index, target -> [Override] in
+            guard let level = target.level else { return [] }
+            let ahead =
+                overrides.filter { $0.level < level }.map(\.variation)
+                + targets[..<index].filter { $0.field != target.field }.map(\.variation)
+            let isPassing = ahead.contains { $0 != target.variation }
+            let ids = target.values.filter { listed.insert([target.field, $0]).inserted }
+            return isPassing == passes ? ids.compactMap(target.override) : []
+        }
+        return overrides.intersection(copies)
+    }
+}
+
+extension SwitchIntent {
+    /// The IDs that it names, with their levels.
+    package var lists: [(level: OverrideLevel, ids: [String])] {
+        [(.user, self.users), (.company, self.companies)].filter { !$0.ids.isEmpty }
+    }
+
+    /// Whether it turns the whole flag off.
+    package var isForEverybody: Bool { !self.isOn && self.lists.isEmpty && self.exception == nil }
+}
+
+extension Rule {
+    /// Whether its ID is a person's, judged by its form: the hash of a generated one is of a text that can change between versions.
+    fileprivate var lacksHash: Bool {
+        let hash = self.id.split(separator: "-").dropFirst().last ?? ""
+        return !(hash.count > 4 && UInt32(hash, radix: 16) != nil) && !self.isMovedList
+            && !self.isGenerated
+    }
+}

@@ -1,0 +1,42 @@
+internal import BanderaClientProtocol
+internal import BanderaReleases
+internal import FlagStore
+internal import Flags
+internal import Merging
+internal import Service
+
+extension SwitchFlagRequest {
+    /// The request as its set keeps it; `nil` unless the state machine makes the same of it.
+    ///
+    /// A waiting set needs it to run without the schedules before it, and an applied "off" to outlast an undo.
+    func intent(of switches: [FlagSwitch], from flag: Flag, to wanted: Flag) -> SwitchIntent? {
+        let waits = self.terms.isProposal || !self.terms.at.isEmpty
+        guard !self.isExclusive, !self.removesException,
+            self.isOn ? waits && flag.isServing && wanted != flag : !waits || !switches.isEmpty
+        else { return nil }
+        var intent = SwitchIntent(isOn: self.isOn)
+        for one in switches {
+            let condition = one.group.condition
+            guard condition.reduce(0, { $0 + $1.values.count }) <= ChangeSetLimits.confirmedIDsMax
+            else { return nil }
+            switch one.listedLevel {
+            case .user where intent.users.isEmpty: intent.users = condition[0].texts
+            case .company: intent.companies = condition[0].texts
+            case nil where !self.isOn: intent.exception = one.exception(of: flag)
+            default: return nil
+            }
+        }
+        return flag.switched(by: intent) == wanted ? intent : nil
+    }
+}
+
+extension PlanningContext {
+    /// Whether the caller's "off", which changes nothing, can repeat that of somebody else, and is not recorded yet.
+    func isNewDecision(_ intent: SwitchIntent, about flag: Flag, in place: EnvironmentID) -> Bool {
+        let (actor, stops) = (self.caller.actor, self.store.stops(of: flag.key, in: place))
+        return (flag.updatedBy != actor || stops.contains { $0.author != actor })
+            && !stops.contains {
+                $0.author == actor && $0.intent == intent && $0.revision >= flag.revision
+            }
+    }
+}
