@@ -23,11 +23,12 @@ extension Flag {
         return flag.withoutSpareCopies(since: self)
     }
 
-    /// Whether it has turned off one of the IDs of a request since another version.
-    package func stops(anyOf intent: SwitchIntent, since base: Flag) -> Bool {
-        self.stoppedLists(since: base).contains { row in
-            intent.lists.contains { row.level == $0.level && !row.ids.isDisjoint(with: $0.ids) }
-        }
+    /// Whether a request to turn it on gives it only to those whom that names: it is on, or is a draft for nobody.
+    package var canTakeUsers: Bool {
+        self.isServing
+            || self.status == .draft && self.rollout == .none && !self.isControlled
+                && FlagRanking(self).rows.allSatisfy { $0.share == .none }
+                && FlagGroups(self).groups.allSatisfy { $0.share == .none }
     }
 
     private func naming(_ ids: [String], at level: OverrideLevel, isOn: Bool) -> Flag? {
@@ -84,6 +85,18 @@ extension SwitchIntent {
     /// The IDs that it names, with their levels.
     package var lists: [(level: OverrideLevel, ids: [String])] {
         [(.user, self.users), (.company, self.companies)].filter { !$0.ids.isEmpty }
+    }
+
+    /// One condition for each of its IDs, and that of its exception.
+    package var conditions: [[Clause]] {
+        self.lists.flatMap { level, ids in ids.map { [Clause](listing: $0, of: level.attribute) } }
+            + (self.exception.map { [$0.clauses] } ?? [])
+    }
+
+    /// The number of its IDs, and of the values in its exception.
+    package var count: Int {
+        self.users.count + self.companies.count
+            + (self.exception?.clauses.reduce(0) { $0 + $1.values.count } ?? 0)
     }
 
     /// Whether it turns the whole flag off.

@@ -40,6 +40,13 @@ package struct FlagShares {
     /// The keys of all its conditions.
     package var named: Set<Set<Clause.Key>> { self.exceptions.union(self.grants.keys) }
 
+    /// Those for which another version has another share, or an exception where this has none, or the reverse.
+    package func keys(differingFrom other: FlagShares) -> Set<Set<Clause.Key>> {
+        self.exceptions.symmetricDifference(other.exceptions).union(
+            self.grants.mapValues(\.share).keys(differingFrom: other.grants.mapValues(\.share))
+        )
+    }
+
     /// The share for exactly this condition.
     package func share(of condition: [Clause]) -> RolloutPercentage {
         self.grants[condition.key]?.share ?? .none

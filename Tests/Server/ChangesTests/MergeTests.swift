@@ -241,16 +241,6 @@ struct MergeTests {
         #expect(try self.served(["--company old", "--company new"]) == [false, true])
     }
 
-    @Test func aScheduleThatChangesNothingSaysThatItIsNone() throws {
-        try self.run("flag off pay --company a")
-        #expect(
-            try self.admin.command("flag off pay --company a --at 1h").error.contains(
-                "nothing is scheduled"
-            )
-        )
-        #expect(try self.waitingConflicts().isEmpty)
-    }
-
     @Test(arguments: Self.pairs.indices, [false, true])
     func twoSchedulesForOneTimeAreBothKeptAndRepeatedOnce(pair: Int, isReversed: Bool) throws {
         // An override that follows the exception of a role goes before it, as an immediate one does.

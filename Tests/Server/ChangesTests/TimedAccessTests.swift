@@ -147,9 +147,10 @@ struct TimedAccessTests {
         #expect(try !self.gets("--user u --company c1", after: 2))
     }
 
-    @Test func aStartTurnsNoFlagOn() throws {
+    @Test func aStartTurnsNoFlagOnForOthers() throws {
         try self.admin.run("flag create new")
-        let first = try self.admin.run("flag on new --everybody --rollout 10 --at 1h")["id"]
+        try self.admin.run("flag rollout new 10")
+        let first = try self.admin.run("flag on new --at 1h")["id"]
         let id = try self.admin.run("flag on new --company c1 --at 2h")["id"]
         #expect(try self.admin.command("schedule cancel \(first)").error.contains("set \(id)"))
         self.admin.cluster.skip(.seconds(2 * 3_600 + 1))
@@ -173,5 +174,97 @@ struct TimedAccessTests {
         #expect(try self.admin.command("flag on pay --user ana,eva").error.contains("set \(id)"))
         #expect(try self.gets("--user ana"))
         #expect(try !self.gets("--user ana", after: 1) && !self.gets("--user eva"))
+    }
+
+    @Test func aStartOutlastsTheFirstOneOfANewFlag() throws {
+        try self.admin.run("flag create new")
+        let first = try self.admin.run("flag on new --company c1 --at 1h")["id"]
+        try self.admin.run("flag on new --company c2 --at 2h")
+        try self.admin.run("schedule cancel \(first)")
+        self.admin.cluster.skip(.seconds(2 * 3_600 + 1))
+        let served = try ["c1", "c2"].map {
+            try self.admin.run("evaluate new --user u --company \($0)")["value"]
+        }
+        #expect(served == [false, true])
+    }
+
+    @Test func anIncidentTakesOnlyItsCompanyOutOfAStart() throws {
+        try self.admin.run("flag on pay --company c1,c2 --at 1h")
+        #expect(
+            try self.admin.command("flag off pay --company c1").error.contains("opposite for c1")
+        )
+        #expect(try self.companies(after: 1) == [false, true, false])
+    }
+
+    @Test(arguments: [("on", "off"), ("off", "on")])
+    func schedulesOfOneCompanyRunInTheOrderOfTheirTimes(now: String, between: String) throws {
+        try self.admin.run("flag \(now) pay --company c1")
+        try self.admin.run("flag \(now) pay --company c1 --at 2h")
+        try self.admin.run("flag \(between) pay --company c1 --at 1h")
+        #expect(try self.companies(after: 1)[0] == (between == "on"))
+        #expect(try self.companies(after: 1)[0] == (now == "on"))
+    }
+
+    @Test func aStartThatIsMovedPastItsEndNamesThat() throws {
+        let start = try self.admin.run("flag on pay --company c1 --at 1h")["id"]
+        let end = try self.admin.run("flag off pay --company c1 --at 2h")["id"]
+        let warning = try self.admin.command("schedule move \(start) --at 3h").error
+        #expect(warning.contains("after change set \(end), which does the opposite for c1"))
+    }
+
+    @Test(arguments: [2, 200]) func theEndOfManyOutlastsAnIncidentOfOne(count: Int) throws {
+        let users = (1...count).map { "u\($0)" }.joined(separator: ",")
+        try self.admin.run("flag on pay --user \(users)")
+        try self.admin.run("flag off pay --user \(users) --at 1h")
+        try self.admin.run("flag off pay --user u1")
+        try self.admin.run("undo")
+        try self.admin.cluster.restart()
+        #expect(try self.gets("--user u1") && !self.gets("--user u1", after: 1))
+    }
+
+    @Test func anEndOutlastsARollback() throws {
+        try self.admin.run("flag on pay --company c1,c2")
+        try self.admin.run("flag off pay --company c1 --at 1h")
+        try self.admin.run("flag emergency-rollback pay --reason incident")
+        try self.admin.run("flag on pay --after-rollback")
+        #expect(try self.companies(after: 1) == [false, true, false])
+    }
+
+    @Test(
+        arguments: ["flag off pay --user ana", "segment remove beta ana", "segment add block ana"],
+        ["approve", "reject"]
+    )
+    func anEndHoldsUntilItsExtensionIsApproved(end: String, decision: String) throws {
+        let id = try self.admin.run("\(end) --at 1h")["id"]
+        let proposal = try self.admin.addMember("amy").run("schedule move \(id) --at 2h --propose")[
+            "id"
+        ]
+        try self.admin.addMember("bob").run("proposal \(decision) \(proposal)")
+        #expect(try self.gets("--user ana", after: 1) == (decision == "approve"))
+        #expect(try !self.gets("--user ana", after: 1))
+    }
+
+    @Test func aRequestThatChangesNothingNamesTheEnd() throws {
+        let file =
+            "flags: [{key: pay, enabled: true, status: active, rollout_percentage: 0, rules: [], targets: [{variation: 'on', attribute: company, values: [c1]}]}]"
+        try self.admin.command("apply -f -", input: file)
+        let id = try self.admin.run("flag off pay --company c1 --at 1h")["id"]
+        let reminder = "turned off for c1 by change set \(id)"
+        #expect(try self.admin.command("flag on pay --company c1").error.contains(reminder))
+        #expect(
+            try self.admin.command("apply -f - --source git", input: file).error.contains(reminder)
+        )
+        #expect(try !self.admin.command("flag on pay --company c2").error.contains("still"))
+    }
+
+    @Test func filesThatBlockAUserStopTheirStart() throws {
+        let id = try self.admin.run("flag on pay --user eva --at 1h")["id"]
+        let file = "segments: [{key: block, included: [zoe, eva]}]"
+        #expect(
+            try self.admin.command("apply -f - --source git", input: file).error.contains(
+                "stops change set \(id)"
+            )
+        )
+        #expect(try !self.gets("--user eva", after: 1))
     }
 }

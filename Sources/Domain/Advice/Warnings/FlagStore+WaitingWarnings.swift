@@ -1,3 +1,4 @@
+internal import BanderaReleases
 package import FlagStore
 package import Flags
 internal import Merging
@@ -79,7 +80,7 @@ extension FlagStore {
         for (id, conflict) in consequences.conflicts { conflicts[id] = conflict }
         let merged = Dictionary(consequences.merged.map { ($0.set.id, $0) }) { $1 }
         lazy var abandoned = change.effects.abandonedSegments
-        lazy var stopped = change.effects.stoppedIDs
+        lazy var edits = change.effects.flagVersions
         let source = change.origin.source
         let unmerged =
             change.outlook?.conflicts(in: organization, with: change.effects, from: change.origin)
@@ -140,12 +141,19 @@ extension FlagStore {
                     let warning = Phrase.leavesOutIDs(name, ids)
                     return change.reminders[id].map { .nextReason(warning, $0) } ?? warning
                 }
-                if merged[id] != nil, let ids = stored.testers(among: stopped) {
-                    return .leavesOutTesters(name, ids)
+                if merged[id] != nil, let ids = self.ids(takenFrom: stored, by: edits) {
+                    return .leavesIDsToYou(name, ids)
                 }
                 if let reminder = change.reminders[id] { return reminder }
                 if self.addsException(change.effects, against: stored) {
                     return .exceptionHolds(name)
+                }
+                if let intent = set.intent, set.at != nil, let object = stored.parts.first?.object,
+                    let (before, after) = edits[object],
+                    let affected = intent.conditions(affectedBy: after, since: before)
+                {
+                    return affected.isEmpty
+                        ? nil : set.reminder(for: affected, of: after.key, show: show)
                 }
                 // Edits of IDs meet only in the IDs of a reminder.
                 guard set.at != nil, set.source.isEmpty || source != ChangeSet.listSource else {
@@ -166,6 +174,23 @@ extension FlagStore {
             let warning = Phrase.onlyOneIsApplied(name, conflict.object)
             return isRepeated ? nil : conflict.namingCause(in: warning)
         }
+    }
+
+    /// The IDs that both a change and waiting files edit, and that the merge leaves as the change has them; `nil` for none.
+    private func ids(
+        takenFrom stored: StoredChangeSet,
+        by edits: [ChangedObject: (before: Flag, after: Flag)]
+    ) -> String? {
+        guard stored.set.source == ChangeSet.fileSource else { return nil }
+        let own = Set(stored.parts.map(\.object))
+        let ids = edits.filter { own.contains($0.key) }.flatMap { object, edit in
+            let both = self.keys(changedBy: stored, in: edit.before, of: object)
+                .intersection(FlagShares(edit.after).keys(differingFrom: FlagShares(edit.before)))
+            return (FlagRanking(edit.before).rows + FlagRanking(edit.after).rows).flatMap { row in
+                row.ids.filter { both.contains([Clause](listing: $0, of: row.field ?? "").key) }
+            }
+        }
+        return ids.isEmpty ? nil : Set(ids).sorted().shortList { TextRules.abridged($0) }
     }
 
     /// The schedules that end when some sets fail, each with an object that they share.
@@ -251,41 +276,33 @@ extension [Effect] {
         return segments
     }
 
-    /// The IDs that they turn off, and that were no targets of their flag.
-    fileprivate var stoppedIDs: [ChangedObject: Set<String>] {
-        var ids: [ChangedObject: Set<String>] = [:]
+    /// Their flags before and after them.
+    fileprivate var flagVersions: [ChangedObject: (before: Flag, after: Flag)] {
+        var versions: [ChangedObject: (before: Flag, after: Flag)] = [:]
         for case .flag(let row) in self {
-            guard let before = row.before else { continue }
-            let own = Set(row.after.stoppedLists(since: before).flatMap(\.ids))
-            let flag = ChangedObject(.flag, before.key.rawValue, in: row.environment.environment)
-            ids[flag, default: []].formUnion(
-                own.subtracting(before.targeting.targets.flatMap(\.values))
-            )
+            let flag = ChangedObject(.flag, row.after.key.rawValue, in: row.environment.environment)
+            guard let before = versions[flag]?.before ?? row.before else { continue }
+            versions[flag] = (before, row.after)
         }
-        return ids
+        return versions
     }
 }
 
 extension StoredChangeSet {
-    /// The IDs that a merge has taken out of its patch; `nil` if it has none.
+    /// The IDs that a merge has taken out of its patch or its intent; `nil` if it has neither.
     fileprivate func ids(leftOutSince earlier: StoredChangeSet) -> String? {
+        if let old = earlier.set.intent, let new = self.set.intent, old != new {
+            let kept = Set(new.users + new.companies)
+            return (old.users + old.companies).filter { !kept.contains($0) }.shortList {
+                TextRules.abridged($0)
+            }
+        }
         guard let old = SegmentPatch(earlier.parts), let new = SegmentPatch(self.parts) else {
             return nil
         }
         let kept = IDSet(new.ids)
         return old.ids.filter { !kept.contains($0) }
             .shortList { TextRules.abridged($0) }
-    }
-
-    /// Those of some IDs of flags that its files make targets; `nil` for none.
-    fileprivate func testers(among ids: [ChangedObject: Set<String>]) -> String? {
-        guard self.set.source == ChangeSet.fileSource else { return nil }
-        let named = self.parts.flatMap { part -> [String] in
-            guard case .updateFlag(_, _, let patch) = part.command, let own = ids[part.object]
-            else { return [] }
-            return (patch.targets ?? []).flatMap(\.values).filter(own.contains)
-        }
-        return named.isEmpty ? nil : named.shortList { TextRules.abridged($0) }
     }
 }
 
@@ -311,9 +328,11 @@ extension Phrase {
         en: "{0} would do the opposite for {1}: it now runs only for its other IDs",
         es: "{0}, haría lo contrario con {1}: ahora se ejecuta solo con sus demás ID"
     )
-    fileprivate static let leavesOutTesters = Phrase(
-        en: "{0} names {1} too: your \"off\" holds, and its other changes still run",
-        es: "{0}, también nombra a {1}: tu apagado se mantiene, y sus demás cambios aún se ejecutan"
+    fileprivate static let leavesIDsToYou = Phrase(
+        en:
+            "{0} names {1} too: it no longer changes them, even if you take this back; its other changes still run",
+        es:
+            "{0}, también nombra a {1}: ya no los cambia, aunque deshagas esto; sus demás cambios aún se ejecutan"
     )
     fileprivate static let editsAbandonedList = Phrase(
         en: "{0} edits {1}, which flag {2} no longer names: it will not change that flag",

@@ -108,6 +108,13 @@ extension FlagStore {
             at: submission.at,
             isProposal: stamp.isProposal
         )
+        let earlier = self.changeSets[stored.set.organization, submission.replaces]
+        if stamp.isProposal, let earlier, self.isScheduledStop(earlier) {
+            try earlier.set.checkMayEnd(stamp)
+            stored.set.supersedes = earlier.set.id
+            return try self.accept(stored, endingWith: submission.portion, as: answer, stamp)
+        }
+        if stamp.isProposal { stored.set.supersedes = earlier?.set.supersedes ?? .zero }
         var store = self
         let withdrawn = try store.withdraw(
             submission.replaces,
@@ -351,7 +358,7 @@ extension FlagStore {
             action: action,
             reason: stamp.reason,
             before: .null,
-            after: set.document,
+            after: set.abridged.document,
             token: stamp.memberToken
         )
         row.newerKind = ChangeSet.kind
@@ -362,6 +369,7 @@ extension FlagStore {
 extension ChangeSet {
     mutating func finish(_ state: State, by actor: String, at time: Timestamp, _ revision: Revision)
     {
+        self = self.abridged
         (self.state, self.finishedBy, self.finishedAt, self.revision) = (
             state, actor, time, revision
         )

@@ -66,8 +66,7 @@ extension FlagStore {
             (change: $0, dependents: self.flags(dependingOn: [$0.object], in: organization))
         }
         let origin = ChangeOrigin(of: effects, planned: planned)
-        let isByPeople = merges && origin.source != ChangeSet.fileSource
-        var lists = ListGuard(by: isByPeople ? changes : [:], in: self)
+        var lists = ListGuard(by: merges ? changes : [:], in: self)
         var merge = WaitingMerge(in: self)
         var merged: [StoredChangeSet] = []
         let order = waiting.keys.map {
@@ -80,7 +79,12 @@ extension FlagStore {
                 let claims = merges ? waiting[id]?.joined : waiting[id]
             else { return nil }
             let set = stored.set
-            if let conflict = lists.conflict(of: stored, claims, &merge) { return (id, conflict) }
+            // Later files amend those that wait themselves.
+            if origin.source != ChangeSet.fileSource || !set.isCopy,
+                let conflict = lists.conflict(of: stored, claims, &merge)
+            {
+                return (id, conflict)
+            }
             let isReviewed = set.isReviewed
             // The smaller side is searched, so that neither a large set nor many sets cost much.
             let objects =

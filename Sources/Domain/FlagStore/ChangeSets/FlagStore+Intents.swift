@@ -16,13 +16,27 @@ extension FlagStore {
             let flag = self.flag(place, FlagKey(first.object.subject))?.flag
         else { return parts }
         // Its other users would get it too.
-        guard flag.isServing || !intent.isOn else {
+        guard !intent.isOn || flag.canTakeUsers else {
             throw Refusal(code: .illegalTransition, message: .offForSwitch(flag.key))
         }
         guard let own = flag.parts(doing: intent, insteadOf: parts, of: set) else {
             throw Refusal(code: .illegalTransition, message: .switchPassesStop(flag.key))
         }
         return own
+    }
+
+    /// Whether a set is scheduled, needs no other, and only takes flags from users: it then stays until a proposed replacement is approved.
+    package func isScheduledStop(_ stored: StoredChangeSet) -> Bool {
+        guard self.rules.mergesWaitingChanges, stored.set.state == .scheduled,
+            stored.set.conflict == nil
+        else {
+            return false
+        }
+        guard let patch = SegmentPatch(stored.parts) else {
+            return stored.set.intent?.isOn == false
+        }
+        return self.isBlocklist(patch.key, in: patch.environment)
+            ? patch.removed.isEmpty && patch.excluded.isEmpty : patch.added.isEmpty
     }
 
     /// The applied switches that have turned a flag off for somebody, or found it so, and that nobody has undone.
@@ -34,6 +48,15 @@ extension FlagStore {
                 && $0.environments == [place.environment]
                 && undone.isDisjoint(with: [$0.id, $0.revision])
         }
+    }
+}
+
+extension ChangeSet {
+    /// The set without a long intent, which only its run needs.
+    package var abridged: ChangeSet {
+        var set = self
+        if self.intent?.count ?? 0 > ChangeSetLimits.confirmedIDsMax { set.intent = nil }
+        return set
     }
 }
 
@@ -54,6 +77,7 @@ extension Flag {
         var patch = FlagPatch()
         patch.targets = wanted.targeting.targets
         if intent.isOn || intent.isForEverybody { patch.enabled = wanted.enabled }
+        if intent.isOn { patch.status = wanted.status }
         let stated = [ChangePart(.updateFlag(place, self.key, patch))]
         return self.parts(leadingTo: wanted, replacing: stated, writtenFor: self, in: place)
             .enumerated().map { ChangePart($1.command, basedOn: $0 == 0 ? old[0].basedOn : nil) }

@@ -1,4 +1,4 @@
-internal import BanderaReleases
+package import BanderaReleases
 package import Flags
 internal import Merging
 
@@ -55,6 +55,16 @@ extension FlagStore {
             all.append((proposal.id, true, nil, flag.with(wanted)))
         }
         return all.sorted { $0.0 < $1.0 }
+    }
+
+    /// The conditions whose share a waiting set would change in a version of its flag.
+    package func keys(
+        changedBy stored: StoredChangeSet,
+        in flag: Flag,
+        of object: ChangedObject
+    ) -> Set<Set<Clause.Key>> {
+        let result = flag.stating(stored.parts.filter { $0.object == object }, of: stored.set)
+        return FlagShares(result).keys(differingFrom: FlagShares(flag))
     }
 
     /// Whether a change adds an exception that also holds for the users to whom a waiting switch gives the flag.

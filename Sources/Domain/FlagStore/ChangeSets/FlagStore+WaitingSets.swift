@@ -19,8 +19,30 @@ extension FlagStore {
         self.approvalsNeeded(in: self.places(of: proposal))
     }
 
-    /// Applies an approved set, or lets it wait for its time.
+    /// Applies an approved set, or lets it wait for its time, and ends the schedule that it supersedes.
     mutating func adopt(
+        _ stored: StoredChangeSet,
+        approvedAs proposal: Proposal,
+        _ stamp: CommandStamp
+    ) throws(Refusal) -> [Effect] {
+        let set = stored.set
+        guard self.changeSets[set.organization, set.supersedes]?.set.isWaiting == true else {
+            return try self.accept(stored, approvedAs: proposal, stamp)
+        }
+        var store = self
+        let withdrawn = try store.withdraw(
+            set.supersedes,
+            of: set.organization,
+            for: set.id,
+            keepsDependents: set.succession != nil,
+            stamp
+        )
+        let effects = try store.accept(stored, approvedAs: proposal, stamp)
+        self = store
+        return effects.followed(by: withdrawn)
+    }
+
+    private mutating func accept(
         _ stored: StoredChangeSet,
         approvedAs proposal: Proposal,
         _ stamp: CommandStamp
@@ -277,7 +299,7 @@ extension ChangeSet {
     }
 
     /// Refuses everybody but its author and those who could approve it.
-    fileprivate func checkMayEnd(_ stamp: CommandStamp) throws(Refusal) {
+    func checkMayEnd(_ stamp: CommandStamp) throws(Refusal) {
         guard self.author != stamp.actor else { return }
         for place in self.places.isEmpty ? [self.homeEnvironment] : self.places {
             try stamp.authority.demand(.release, in: place)

@@ -1,7 +1,7 @@
 internal import BanderaReleases
 internal import Flags
 
-/// The IDs that people edit with one change, which stop the waiting sets after which a flag would no longer heed them.
+/// The IDs that one change edits, which stop the waiting sets after which a flag would no longer heed them.
 ///
 /// A person has chosen the rules of their own set, so only a blocked ID that it names ahead of its blocklist stops that.
 struct ListGuard {

@@ -1,4 +1,5 @@
 internal import Flags
+internal import Merging
 
 /// Bounds the merges of one log entry, in about the time that one ID of a segment takes; the changes beyond it conflict by field.
 struct MergeBudget: Sendable {
@@ -12,16 +13,18 @@ struct MergeBudget: Sendable {
 
     var isSpent: Bool { self.units < Self.fixedUnits }
 
-    /// - Parameter steps: the number of earlier schedules that are applied to the flag first.
-    mutating func spend(on flag: Flag, steps: Int = 0) -> Bool {
+    /// - Parameter steps: the earlier schedules that are applied to the flag first.
+    mutating func spend(on flag: Flag, steps: [ChangeSet] = []) -> Bool {
         let targeting = flag.targeting
         let rows = targeting.rules.count + targeting.targets.count
         let values =
             targeting.overrides.count + targeting.targets.reduce(0) { $0 + $1.values.count }
             + targeting.rules.flatMap(\.clauses).reduce(0) { $0 + $1.values.count }
+        let replanned = steps.compactMap(\.intent).reduce(0) { $0 + values + rows + $1.count }
         // Each ID of a flag is also ranked.
         return self.spend(
-            5 * values + rows * rows / 8 + steps * (1 + (targeting.overrides.count + rows) / 4)
+            5 * values + rows * rows / 8 + replanned + steps.count
+                * (1 + (targeting.overrides.count + rows) / 4)
         )
     }
 

@@ -20,6 +20,8 @@ struct WaitingMerge: Sendable {
     private var segments: [ChangedObject: (before: SegmentVersion, after: SegmentVersion)] = [:]
     /// The same for the IDs that have joined and left them.
     private var differences: [ChangedObject: ListDifference] = [:]
+    /// The same for flags.
+    private var edits: [ChangedObject: FlagEdit] = [:]
     private var steps: [ChangedObject: [Step]] = [:]
     /// The bytes of the organization's unfinished sets, once a merge has needed them.
     private var unfinishedBytes: Int?
@@ -143,6 +145,13 @@ struct WaitingMerge: Sendable {
         return difference
     }
 
+    /// The changes of a flag as intents meet them; `nil` unless it is there before and after them.
+    private mutating func edit(by changes: [Alteration]) -> FlagEdit? {
+        if let known = self.edits[changes[0].object] { return known }
+        self.edits[changes[0].object] = FlagEdit(changes)
+        return self.edits[changes[0].object]
+    }
+
     /// The parts for a flag after its changes; `nil` if they conflict. The set loses an intent that would pass a new stop.
     private mutating func flagParts(
         _ parts: [ChangePart],
@@ -152,6 +161,10 @@ struct WaitingMerge: Sendable {
         isEdit: Bool,
         keepsStops: Bool
     ) -> [ChangePart]? {
+        if set.intent != nil, let edit = self.edit(by: changes) {
+            guard edit.takeStops(outOf: &set, unless: keepsStops) else { return nil }
+            if edit.leaves(set, despite: found, &self.budget) { return parts }
+        }
         let rows = changes.compactMap(\.row)
         // Files have many edits, and do what they would if they were sent now: they end no "off", and can repeat an edit.
         let isOfFiles = set.source == ChangeSet.fileSource
@@ -162,9 +175,6 @@ struct WaitingMerge: Sendable {
                     with: FlagMerge.fields
                 )
         else { return found.isEmpty ? parts : nil }
-        if let intent = set.intent, intent.isOn, last.after.stops(anyOf: intent, since: base) {
-            return nil
-        }
         var (parts, theirs) = (parts, last.after)
         var stated = parts.editedFields ?? []
         let steps = self.steps(before: set, of: changes[0].object)
@@ -177,7 +187,7 @@ struct WaitingMerge: Sendable {
             hasOtherGroups || set.intent != nil
             || !stated.isDisjoint(with: FlagPatch.lists.union([.overrides]))
         guard statesLists || mayRepeat, isEdit || stated == [.overrides],
-            self.budget.spend(on: theirs, steps: steps.count)
+            self.budget.spend(on: theirs, steps: steps.map(\.set))
         else {
             let isApart =
                 found.isEmpty && (!statesLists || steps.allSatisfy { $0.old == $0.new })
@@ -190,18 +200,11 @@ struct WaitingMerge: Sendable {
             guard step.merged.intent?.isOn != false || next != theirs else { continue }
             (base, theirs) = (base.stating(step.old, of: step.set), next)
         }
-        if let intent = set.intent {
-            if theirs.switched(by: intent)?.passesStop(of: theirs, since: base) != false {
-                guard let own = base.parts(doing: intent, insteadOf: parts, of: set) else {
-                    return nil
-                }
-                (parts, stated, set.intent) = (own, own.editedFields ?? [], nil)
-            } else if !intent.isOn, set.at != nil, found.allSatisfy(\.onlyConcernsRecipients),
-                base.targeting.overrides.filter(\.isLocked)
-                    == theirs.targeting.overrides.filter(\.isLocked)
-            {
-                return parts
-            }
+        if let intent = set.intent,
+            theirs.switched(by: intent)?.passesStop(of: theirs, since: base) != false
+        {
+            guard let own = base.parts(doing: intent, insteadOf: parts, of: set) else { return nil }
+            (parts, stated, set.intent) = (own, own.editedFields ?? [], nil)
         }
         var mine = base.stating(parts, of: set).definition
         guard found.isEmpty || self.maySettle(found, with: rows, leadingTo: mine, of: set) else {
@@ -260,17 +263,25 @@ struct WaitingMerge: Sendable {
                 with: FlagMerge.recipientFields
             )
         else { return true }
+        // It is planned again, and its run turns no flag on for others.
+        if let intent = set.intent,
+            !intent.isOn || intent.companies.isEmpty
+                || !after.hasMovedLists && after.targeting.rules == before.targeting.rules
+        {
+            return true
+        }
         let result = after.stating(parts, of: set)
         if set.isSwitch, result.hasMovedLists,
             self.store.listsCompanyInVain(result, of: set.organization, after: after, since: before)
         {
             return false
         }
+        guard set.intent == nil else { return true }
         let turnsOn =
             result.isServing
             && !self.steps(before: set, of: changes[0].object)
                 .reduce(after) { $0.stating($1.new, of: $1.merged) }.isServing
-        guard !set.isMergeable && set.intent == nil || turnsOn else { return true }
+        guard !set.isMergeable || turnsOn else { return true }
         guard self.budget.spend(on: after) else { return false }
         let (old, new) = (FlagShares(before), FlagShares(after))
         guard !set.isSwitch else {
@@ -422,13 +433,5 @@ struct WaitingMerge: Sendable {
         else { return false }
         (stored, self.unfinishedBytes) = (result, all + growth)
         return true
-    }
-}
-
-extension ChangeConflict {
-    /// Whether it is only about the fields that say who gets a flag.
-    fileprivate var onlyConcernsRecipients: Bool {
-        !self.isRollback && !self.fields.isEmpty
-            && Set(FlagMerge.recipientFields.inOrder.map(\.rawValue)).isSuperset(of: self.fields)
     }
 }

@@ -16,6 +16,8 @@ package enum ChangeSetLimits {
     package static let finishedMax = 1_000
     /// The IDs that a finished edit of a list remembers because it had nothing to do for them.
     package static let confirmedIDsMax = 64
+    /// The most IDs and other values in the intent of a waiting switch.
+    package static let intentValuesMax = 16_384
     /// The time after which a set that was never submitted is discarded.
     package static let stagingMilliseconds: Int64 = 600_000
     /// The number of days for which a set can be scheduled ahead.

@@ -2165,7 +2165,11 @@ package struct ChangeSet: Hashable, Sendable {
     package var confirmedExclusions: [String]
     /// The request of a switch, if its changes follow from that and from the flag as it is when
     /// it runs.
+    ///
+    /// Answers and the history omit one with more than 64 values.
     package var intent: SwitchIntent?
+    /// For a proposal: the schedule that stays until this is approved; 0 if there is none.
+    package var supersedes: Revision
 
     package init(
         id: Revision,
@@ -2200,7 +2204,8 @@ package struct ChangeSet: Hashable, Sendable {
         idCounts: [ChangeTally] = [],
         confirmedIDs: [String] = [],
         confirmedExclusions: [String] = [],
-        intent: SwitchIntent? = nil
+        intent: SwitchIntent? = nil,
+        supersedes: Revision = .zero
     ) {
         self.id = id
         self.organization = organization
@@ -2235,6 +2240,7 @@ package struct ChangeSet: Hashable, Sendable {
         self.confirmedIDs = confirmedIDs
         self.confirmedExclusions = confirmedExclusions
         self.intent = intent
+        self.supersedes = supersedes
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -2255,14 +2261,14 @@ package struct ChangeSet: Hashable, Sendable {
             && lhs.firstID == rhs.firstID && lhs.idCounts == rhs.idCounts
             && lhs.confirmedIDs.isSame(as: rhs.confirmedIDs)
             && lhs.confirmedExclusions.isSame(as: rhs.confirmedExclusions)
-            && lhs.intent == rhs.intent
+            && lhs.intent == rhs.intent && lhs.supersedes == rhs.supersedes
     }
 }
 
 extension ChangeSet: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 33 + self.organization.packedBytesMax + self.source.packedBytesMax
+        fieldBytesMax * 34 + self.organization.packedBytesMax + self.source.packedBytesMax
             + self.reason.packedBytesMax + self.author.packedBytesMax
             + self.authorToken.packedBytesMax + self.environments.packedBytesMax
             + self.flags.packedBytesMax + self.counts.packedBytesMax + self.conflict.packedBytesMax
@@ -2281,7 +2287,7 @@ extension ChangeSet: Documented {
         "at", "environments", "flags", "counts", "bytes", "conflict", "problem", "first_revision",
         "finished_at", "finished_by", "revision", "undoes", "home", "approved", "approvals",
         "source_name", "first_created_at", "mergeable", "list_counts", "segments", "first_id",
-        "id_counts", "confirmed_ids", "confirmed_exclusions", "intent",
+        "id_counts", "confirmed_ids", "confirmed_exclusions", "intent", "supersedes",
     ]
 
     /// An object of `id`, `organization`, `state`, `source`, `reason`, `author`,
@@ -2289,7 +2295,7 @@ extension ChangeSet: Documented {
     /// `conflict`, `problem`, `first_revision`, `finished_at`, `finished_by`, `revision`,
     /// `undoes`, `home`, `approved`, `approvals`, `source_name`, `first_created_at`,
     /// `mergeable`, `list_counts`, `segments`, `first_id`, `id_counts`, `confirmed_ids`,
-    /// `confirmed_exclusions`, `intent`.
+    /// `confirmed_exclusions`, `intent`, `supersedes`.
     package var document: Value {
         .document([
             "id": .whole(self.id.rawValue), "organization": .string(self.organization),
@@ -2310,6 +2316,7 @@ extension ChangeSet: Documented {
             "id_counts": .documents(self.idCounts), "confirmed_ids": .texts(self.confirmedIDs),
             "confirmed_exclusions": .texts(self.confirmedExclusions),
             "intent": self.intent.map(\.document) ?? .null,
+            "supersedes": .revision(self.supersedes),
         ])
     }
 
@@ -2353,7 +2360,8 @@ extension ChangeSet: Documented {
             idCounts: try reader.items("id_counts"),
             confirmedIDs: try reader.texts("confirmed_ids"),
             confirmedExclusions: try reader.texts("confirmed_exclusions"),
-            intent: try reader.itemIfAny("intent")
+            intent: try reader.itemIfAny("intent"),
+            supersedes: try reader.revision("supersedes")
         )
     }
 }

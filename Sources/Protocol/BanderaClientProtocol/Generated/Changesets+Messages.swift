@@ -59,6 +59,7 @@ extension ChangeSet: WireStruct {
         message.n_confirmed_exclusions = self.confirmedExclusions.count
         message.confirmed_exclusions = arena.strings(self.confirmedExclusions)
         message.intent = self.intent?.build(in: arena)
+        message.supersedes = self.supersedes.rawValue
     }
 
     package init(_ message: UnsafePointer<Bandera__Flags__V1__ChangeSet>) throws(WireError) {
@@ -129,7 +130,8 @@ extension ChangeSet: WireStruct {
                 max: 64,
                 "confirmed exclusions"
             ),
-            intent: try readMessageIfAny(raw.intent)
+            intent: try readMessageIfAny(raw.intent),
+            supersedes: Revision(raw.supersedes)
         )
     }
 }

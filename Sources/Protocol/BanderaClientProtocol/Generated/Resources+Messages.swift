@@ -102,8 +102,8 @@ extension SwitchIntent: WireStruct {
         let raw = message.pointee
         self.init(
             isOn: raw.on != 0,
-            users: try readIdentifiers(raw.n_users, raw.users, max: 64, "users"),
-            companies: try readIdentifiers(raw.n_companies, raw.companies, max: 64, "companies"),
+            users: try readIdentifiers(raw.n_users, raw.users, max: 16384, "users"),
+            companies: try readIdentifiers(raw.n_companies, raw.companies, max: 16384, "companies"),
             exception: try readMessageIfAny(raw.exception)
         )
     }

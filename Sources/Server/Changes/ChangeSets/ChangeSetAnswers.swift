@@ -87,8 +87,8 @@ extension ChangeSet {
     /// The set without the names of other environments and their objects, for a caller who is limited to one.
     package func seen(by authority: Authority) -> ChangeSet {
         let own = authority.environment
-        guard !own.isEmpty else { return self }
-        var set = self
+        var set = self.abridged
+        guard !own.isEmpty else { return set }
         if set.conflict?.environment != own { set.conflict = nil }
         guard self.environments != [own] else { return set }
         set.environments = [own]

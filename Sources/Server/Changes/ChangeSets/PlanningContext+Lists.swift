@@ -123,18 +123,18 @@ extension PlanningContext {
         return (rest, warnings)
     }
 
-    /// Names the schedules that a patch passes on its way to another time, if they do the opposite.
+    /// Names the schedules that a set passes on its way to another time, if they do the opposite for an ID.
     func warnings(
-        aboutMoving patch: SegmentPatch,
-        of set: ChangeSet,
-        to time: Timestamp
+        aboutMoving set: ChangeSet,
+        to time: Timestamp,
+        opposing: (StoredChangeSet) -> String?
     ) -> [Phrase] {
         guard set.at != nil else { return [] }
         return self.store.schedules(of: set.organization).compactMap { stored in
             guard stored.set.id != set.id, let at = stored.set.at,
                 stored.set.runsBefore(set) != (at <= time)
                     || at == time && stored.set.plannedAt > set.plannedAt,
-                let id = SegmentPatch(stored.parts).flatMap({ patch.ids(opposing: $0).first })
+                let id = opposing(stored)
             else { return nil }
             let warning: Phrase = at <= time ? .nowRunsAfter : .nowRunsBefore
             return warning(stored.set.id, TextRules.abridged(id))
@@ -143,6 +143,11 @@ extension PlanningContext {
 }
 
 extension SegmentPatch {
+    /// The first of its IDs for which a set does the opposite.
+    func id(opposing stored: StoredChangeSet) -> String? {
+        SegmentPatch(stored.parts).flatMap { self.ids(opposing: $0).first }
+    }
+
     /// Those of its IDs for which another does the opposite.
     fileprivate func ids(opposing other: SegmentPatch) -> [String] {
         guard other.environment == self.environment, other.key == self.key else { return [] }

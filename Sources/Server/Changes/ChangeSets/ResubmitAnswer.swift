@@ -39,7 +39,11 @@ extension ResubmitRequest: ChangeSetRequest {
             draft.sourceName = stored.set.sourceName
             draft.isMergeable = stored.set.isMergeable
             draft.undoes = stored.set.undoes
-            if stored.set.isApproved { draft.warnings = [.approvalEnds(self.id)] }
+            if self.terms(in: store).isProposal, store.isScheduledStop(stored) {
+                draft.warnings = [.staysUntilApproval(self.id)]
+            } else if stored.set.isApproved {
+                draft.warnings = [.approvalEnds(self.id)]
+            }
             if self.terms.at == Self.now, self.terms(in: store).isProposal,
                 store.dependents(of: stored).contains(where: \.mustStop)
             {
@@ -65,21 +69,43 @@ extension ResubmitRequest: ChangeSetRequest {
             throw Status(Refusal(code: .stale, message: .outdatedStays(self.id)))
         }
         draft.replaces = self.id
-        if let patch = SegmentPatch(parts),
-            let set = store.changeSet(self.id, of: self.organization)?.set
+        if let set = store.changeSet(self.id, of: self.organization)?.set,
+            set.intent != nil || SegmentPatch(parts) != nil
         {
             let time = try ScheduledTime(
                 self.terms(in: store).at,
                 of: self.organization,
                 in: context
             )?.time
+            guard let patch = SegmentPatch(parts) else {
+                draft.warnings += context.warnings(
+                    aboutMoving: set,
+                    to: time ?? context.now,
+                    opposing: set.id(opposing:)
+                )
+                return self.writing(parts, into: draft, store)
+            }
             let (rest, yielded) = context.yielding(patch, of: set, at: time ?? context.now)
             draft.warnings +=
-                yielded + context.warnings(aboutMoving: rest, of: set, to: time ?? context.now)
+                yielded
+                + context.warnings(
+                    aboutMoving: set,
+                    to: time ?? context.now,
+                    opposing: rest.id(opposing:)
+                )
             draft.patch =
                 yielded.isEmpty ? parts.map { ChangePart($0.command) } : rest.parts(basedOn: nil)
             return draft
         }
+        return self.writing(parts, into: draft, store)
+    }
+
+    private func writing(
+        _ parts: [ChangePart],
+        into empty: ChangeDraft,
+        _ store: FlagStore
+    ) -> ChangeDraft {
+        var draft = empty
         draft.writes = parts.map { part in
             // An edit stays one, so that it is merged with other scheduled edits.
             WriteRequest(
@@ -114,5 +140,16 @@ extension FlagStore {
         case .segment: self.segment(place, part.object.subject)?.revision
         default: nil
         }
+    }
+}
+
+extension ChangeSet {
+    /// The first ID of its intent for which another set does the opposite.
+    fileprivate func id(opposing other: StoredChangeSet) -> String? {
+        guard let own = self.intent, let theirs = other.set.intent, own.isOn != theirs.isOn,
+            self.flags == other.set.flags, self.environments == other.set.environments
+        else { return nil }
+        return own.users.first(where: Set(theirs.users).contains)
+            ?? own.companies.first(where: Set(theirs.companies).contains)
     }
 }

@@ -158,6 +158,7 @@ struct FileComparison: Sendable {
             warnings += plan.stoppedSchedules(of: self.owner, in: context).map(\.english)
             warnings += context.reminders(of: self.owner, removing: plan.ids).map(\.english)
             warnings += (self.source?.reminders(in: context) ?? []).map(\.english)
+            warnings += plan.reversals(of: self.owner, in: context).map(\.english)
         }
         if plan.steps.isEmpty {
             warnings += plan.earlierFiles(of: self.owner, in: context).map(\.english)

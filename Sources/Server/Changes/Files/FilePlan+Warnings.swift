@@ -18,6 +18,24 @@ extension FilePlan {
         }
     }
 
+    /// Names the waiting switches that will do the opposite for an ID which both the files and the cluster have.
+    func reversals(of owner: String, in context: PlanningContext) -> [Phrase] {
+        guard context.store.hasWaitingChanges(in: owner) else { return [] }
+        return self.statedFlags.flatMap { place, stated -> [Phrase] in
+            guard context.caller.authority.permits(.readFlags, in: place),
+                let flag = context.store.flag(place, stated.key)?.flag
+            else { return [] }
+            var wanted = flag
+            wanted.targeting = stated.targeting
+            let warnings = [flag, wanted].map {
+                context.store.reversals(of: $0, in: place) { context.scheduledTime($0, of: owner) }
+            }
+            return warnings[1].filter { warnings[0][$0.key] != nil }.sorted { $0.key < $1.key }.map(
+                \.value
+            )
+        }
+    }
+
     /// Names the last schedule of files before these, which keeps its time although they change nothing after it.
     func earlierFiles(of owner: String, in context: PlanningContext) -> [Phrase] {
         let objects = self.unchangedObjects

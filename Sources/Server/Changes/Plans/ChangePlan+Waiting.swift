@@ -24,7 +24,13 @@ extension ChangePlan {
     ) {
         let set = stored.set
         let parts = some ?? Array(stored.parts)
-        let store = reader.store.without(set.id, of: set.organization)
+        let superseded = reader.store.changeSet(set.supersedes, of: set.organization).flatMap {
+            $0.set.isWaiting ? $0.set : nil
+        }
+        let store = reader.store.without(set.id, of: set.organization).without(
+            superseded?.id ?? set.id,
+            of: set.organization
+        )
         let context = reader.with(store)
         self.init(of: set.organization, from: store.outlook(for: parts, of: set))
         self.isAtomic = true
@@ -32,6 +38,7 @@ extension ChangePlan {
         self.isReviewed = set.isReviewed
         self.at = set.at.map { max($0, context.now) }
         self.warnOfEarlierSets(in: context)
+        if let superseded { self.warn([.staysUntilApproval(superseded.id)]) }
         var due: [ChangePart] = []
         do { due = try self.outlook.resolved(parts, of: set) } catch { self.problem = error.phrase }
         if let patch = SegmentPatch(stored.parts) {

@@ -11,14 +11,13 @@ extension SwitchFlagRequest {
     /// A waiting set needs it to run without the schedules before it, and an applied "off" to outlast an undo.
     func intent(of switches: [FlagSwitch], from flag: Flag, to wanted: Flag) -> SwitchIntent? {
         let waits = self.terms.isProposal || !self.terms.at.isEmpty
+        let canStart = waits && flag.canTakeUsers && (wanted != flag || !self.terms.at.isEmpty)
         guard !self.isExclusive, !self.removesException,
-            self.isOn ? waits && flag.isServing && wanted != flag : !waits || !switches.isEmpty
+            self.isOn ? canStart && !switches.isEmpty : !waits || !switches.isEmpty
         else { return nil }
         var intent = SwitchIntent(isOn: self.isOn)
         for one in switches {
             let condition = one.group.condition
-            guard condition.reduce(0, { $0 + $1.values.count }) <= ChangeSetLimits.confirmedIDsMax
-            else { return nil }
             switch one.listedLevel {
             case .user where intent.users.isEmpty: intent.users = condition[0].texts
             case .company: intent.companies = condition[0].texts
@@ -26,7 +25,8 @@ extension SwitchFlagRequest {
             default: return nil
             }
         }
-        return flag.switched(by: intent) == wanted ? intent : nil
+        let countMax = waits ? ChangeSetLimits.intentValuesMax : ChangeSetLimits.confirmedIDsMax
+        return intent.count <= countMax && flag.switched(by: intent) == wanted ? intent : nil
     }
 }
 

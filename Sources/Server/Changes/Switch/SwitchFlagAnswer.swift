@@ -56,6 +56,9 @@ extension SwitchFlagRequest: ChangeSetRequest {
             patch.turn(on: self.isOn)
             (wanted.enabled, wanted.status) = (self.isOn, patch.status ?? wanted.status)
         }
+        let intent =
+            context.store.cluster.format >= FormatLevel.fifth
+            ? self.intent(of: switches, from: flag, to: wanted) : nil
         let isMergeable = self.showsRequest(of: switches, from: flag, to: wanted)
         // Only a set that states a list is compared with the edits that come while it waits.
         if !isMergeable || isAlone, wanted != flag || self.isOn {
@@ -71,8 +74,8 @@ extension SwitchFlagRequest: ChangeSetRequest {
         }
         commands += overrides.set.map { .setOverride(place, self.key, $0) }
         commands += patches.filter { !$0.isEmpty }.map { .updateFlag(place, self.key, $0) }
-        // An "off" that changes nothing is still compared with the changes that wait.
-        if commands.isEmpty, !self.terms.isLater {
+        // An "off" that changes nothing is still compared with the changes that wait, and can matter by its time.
+        if commands.isEmpty, !self.terms.isLater || intent != nil && !self.terms.at.isEmpty {
             patch.targets = flag.targeting.targets
             commands = [.updateFlag(place, self.key, patch)]
         }
@@ -83,10 +86,8 @@ extension SwitchFlagRequest: ChangeSetRequest {
             source: ChangeSet.switchSource
         )
         draft.isMergeable = isMergeable && context.store.cluster.format >= FormatLevel.fifth
-        if context.store.cluster.format >= FormatLevel.fifth {
-            draft.intent = self.intent(of: switches, from: flag, to: wanted)
-        }
-        if let intent = draft.intent, wanted == flag, !self.terms.isLater,
+        draft.intent = intent
+        if let intent, wanted == flag, !self.terms.isLater,
             present.isNewDecision(intent, about: flag, in: place)
         {
             draft.confirmation = commands.map { ChangePart($0) }
@@ -135,6 +136,15 @@ extension SwitchFlagRequest: ChangeSetRequest {
                 draft.reminders.merge(wording.warnings(aboutRolloutsIn: present.store)) { own, _ in
                     own
                 }
+            }
+        }
+        if self.isOn, self.terms.at.isEmpty {
+            draft.reminders = present.store.reversals(
+                of: wanted,
+                in: place,
+                among: switches.flatMap(\.conditions)
+            ) {
+                present.scheduledTime($0, of: self.organization)
             }
         }
         if let id = self.users.first(where: { $0.contains(" ") || $0.contains(";") }) {

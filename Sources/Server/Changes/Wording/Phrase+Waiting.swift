@@ -51,6 +51,10 @@ extension Phrase {
         es:
             "los conjuntos de cambios {0} se ejecutan antes: las diferencias y los efectos mostrados lo suponen"
     )
+    static let staysUntilApproval = Phrase(
+        en: "change set {0} still runs at its time, unless this is approved before that",
+        es: "el conjunto de cambios {0} aún se ejecuta a su hora, salvo que esto se apruebe antes"
+    )
     static let approvalEnds = Phrase(
         en:
             "this cancels the approved change set {0}: its replacement runs only after new approvals",

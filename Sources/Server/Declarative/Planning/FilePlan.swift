@@ -200,6 +200,11 @@ package struct FilePlan: Sendable {
         Set(self.steps.map(\.change.object))
     }
 
+    /// The flags as the files have them.
+    package var statedFlags: [(place: EnvironmentID, definition: FlagDefinition)] {
+        self.files.merged.flags.map { ($0.environment, $0.definition) }
+    }
+
     /// The flags and segments in the files that match the cluster.
     package var unchangedObjects: Set<ChangedObject> {
         let desired = self.files.merged

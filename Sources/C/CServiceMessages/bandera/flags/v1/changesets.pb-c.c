@@ -187,7 +187,7 @@ void   bandera__flags__v1__change_conflict__free_unpacked
   assert(message->base.descriptor == &bandera__flags__v1__change_conflict__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
-static const ProtobufCFieldDescriptor bandera__flags__v1__change_set__field_descriptors[33] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__change_set__field_descriptors[34] =
 {
   {
     "id",
@@ -585,6 +585,18 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__change_set__field_desc
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "supersedes",
+    34,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ChangeSet, supersedes),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__change_set__field_indices_by_name[] = {
   22,   /* field[22] = approvals */
@@ -619,12 +631,13 @@ static const unsigned bandera__flags__v1__change_set__field_indices_by_name[] = 
   3,   /* field[3] = source */
   23,   /* field[23] = source_name */
   2,   /* field[2] = state */
+  33,   /* field[33] = supersedes */
   19,   /* field[19] = undoes */
 };
 static const ProtobufCIntRange bandera__flags__v1__change_set__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 33 }
+  { 0, 34 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__change_set__descriptor =
 {
@@ -634,7 +647,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__change_set__descriptor =
   "Bandera__Flags__V1__ChangeSet",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__ChangeSet),
-  33,
+  34,
   bandera__flags__v1__change_set__field_descriptors,
   bandera__flags__v1__change_set__field_indices_by_name,
   1,  bandera__flags__v1__change_set__number_ranges,

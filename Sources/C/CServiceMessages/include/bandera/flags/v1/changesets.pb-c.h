@@ -206,8 +206,13 @@ struct  Bandera__Flags__V1__ChangeSet
   ProtobufCBinaryData *confirmed_exclusions;
   /*
    * The request of a switch, if its changes follow from that and from the flag as it is when it runs.
+   * Answers and the history omit one with more than 64 values.
    */
   Bandera__Flags__V1__SwitchIntent *intent;
+  /*
+   * For a proposal: the schedule that stays until this is approved; 0 if there is none.
+   */
+  uint64_t supersedes;
   Bandera__Flags__V1__ChangeSet__ScheduledCase scheduled_case;
   union {
     /*
@@ -227,7 +232,7 @@ struct  Bandera__Flags__V1__ChangeSet
 };
 #define BANDERA__FLAGS__V1__CHANGE_SET__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__change_set__descriptor) \
-    , 0, {0,NULL}, BANDERA__FLAGS__V1__CHANGE_SET_STATE__CHANGE_SET_STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0,NULL, 0,NULL, 0,NULL, 0, NULL, {0,NULL}, 0, {0,NULL}, 0, 0, {0,NULL}, 0, 0,NULL, {0,NULL}, 0, 0, 0,NULL, 0,NULL, 0, 0,NULL, 0,NULL, 0,NULL, NULL, BANDERA__FLAGS__V1__CHANGE_SET__SCHEDULED__NOT_SET, {0}, BANDERA__FLAGS__V1__CHANGE_SET__FINISHED__NOT_SET, {0} }
+    , 0, {0,NULL}, BANDERA__FLAGS__V1__CHANGE_SET_STATE__CHANGE_SET_STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0,NULL, 0,NULL, 0,NULL, 0, NULL, {0,NULL}, 0, {0,NULL}, 0, 0, {0,NULL}, 0, 0,NULL, {0,NULL}, 0, 0, 0,NULL, 0,NULL, 0, 0,NULL, 0,NULL, 0,NULL, NULL, 0, BANDERA__FLAGS__V1__CHANGE_SET__SCHEDULED__NOT_SET, {0}, BANDERA__FLAGS__V1__CHANGE_SET__FINISHED__NOT_SET, {0} }
 
 
 /*

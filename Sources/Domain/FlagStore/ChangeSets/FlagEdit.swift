@@ -1,0 +1,71 @@
+internal import BanderaReleases
+internal import Flags
+internal import Merging
+
+/// A change of a flag, as far as it concerns the waiting sets that have an intent.
+struct FlagEdit: Sendable {
+    private let before: Flag
+    private let after: Flag
+    /// The IDs that it turns off, each with its level.
+    private let stops: [OverrideLevel: Set<String>]
+    /// Whether it leaves all rules and groups as they are.
+    private let keepsRules: Bool
+    private let keepsLocks: Bool
+
+    /// `nil` if the changes create, archive or remove the flag.
+    init?(_ changes: [Alteration]) {
+        let rows = changes.compactMap(\.row)
+        guard rows.count == changes.count, let before = rows.first?.before,
+            let after = rows.last?.after,
+            rows.allSatisfy({ $0.action != .remove && !$0.after.isArchived })
+        else { return nil }
+        (self.before, self.after) = (before, after)
+        self.stops = Dictionary(
+            after.stoppedLists(since: before).compactMap { row in row.level.map { ($0, row.ids) } }
+        ) { $0.union($1) }
+        self.keepsRules = before.targeting.rules == after.targeting.rules
+        self.keepsLocks =
+            before.targeting.overrides.filter(\.isLocked)
+            == after.targeting.overrides.filter(\.isLocked)
+    }
+
+    /// Takes the IDs that it turns off out of a set that would turn them on, and returns whether any is left.
+    ///
+    /// - Parameter isNoDecision: whether a schedule or an undo has made the change.
+    func takeStops(outOf set: inout ChangeSet, unless isNoDecision: Bool) -> Bool {
+        guard set.intent?.isOn == true, !isNoDecision else { return true }
+        set.intent?.users.removeAll { self.stops[.user]?.contains($0) == true }
+        set.intent?.companies.removeAll { self.stops[.company]?.contains($0) == true }
+        return set.intent?.lists.isEmpty == false
+    }
+
+    /// Whether a schedule needs no merge with it, because planning it again gives the right result.
+    func leaves(
+        _ set: ChangeSet,
+        despite conflicts: [ChangeConflict],
+        _ budget: inout MergeBudget
+    ) -> Bool {
+        guard let intent = set.intent, set.at != nil, self.keepsLocks else { return false }
+        guard intent.isOn else { return true }
+        // Reviewers saw a draft as it was.
+        guard conflicts.allSatisfy(\.onlyConcernsRecipients),
+            !set.isReviewed || self.before.status != .draft
+        else { return false }
+        // No user has two IDs of one level.
+        let isApart = self.stops.keys.allSatisfy { level in
+            intent.lists.allSatisfy { $0.level == level }
+        }
+        return isApart && self.keepsRules
+            || budget.spend(on: self.after, steps: [set])
+                && self.after.switched(by: intent)?.passesStop(of: self.after, since: self.before)
+                    == false
+    }
+}
+
+extension ChangeConflict {
+    /// Whether it is only about the fields that say who gets a flag.
+    fileprivate var onlyConcernsRecipients: Bool {
+        !self.isRollback && !self.fields.isEmpty
+            && Set(FlagMerge.recipientFields.inOrder.map(\.rawValue)).isSuperset(of: self.fields)
+    }
+}
