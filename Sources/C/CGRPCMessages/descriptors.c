@@ -8808,7 +8808,7 @@ static const cgrpc_file files[] = {
         "bandera.flags.v1.ChangeTally "
         "bandera.flags.v1.ChangeConflict ",
         "\012"
-        "!bandera/flags/v1/changesets.proto\022\020bandera.flags.v1\032 bandera/flags/v1/resources.proto\042\264\012"
+        "!bandera/flags/v1/changesets.proto\022\020bandera.flags.v1\032 bandera/flags/v1/resources.proto\042\335\012"
         "\012"
         "\011ChangeSet\022\020\012"
         "\002id\030\001 \001(\004B\000R\002id\022\042\012"
@@ -8854,7 +8854,9 @@ static const cgrpc_file files[] = {
         "\006intent\030! \001(\0132\036.bandera.flags.v1.SwitchIntentB\000R\006intent\022 \012"
         "\012"
         "supersedes\030\042 \001(\004B\000R\012"
-        "supersedes:\000B\013\012"
+        "supersedes\022'\012"
+        "\016confirmed_more\030# \001(\010B\000R\015"
+        "confirmedMore:\000B\013\012"
         "\011scheduledB\012"
         "\012"
         "\010finished\042Y\012"
@@ -8886,7 +8888,7 @@ static const cgrpc_file files[] = {
         "\030CHANGE_SET_STATE_APPLIED\020\004\022\036\012"
         "\032CHANGE_SET_STATE_CANCELLED\020\005\022\033\012"
         "\027CHANGE_SET_STATE_FAILED\020\006\032\000Bh\012"
-        "\020bandera.flags.v1B\017ChangeSetsProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\261$\012"
+        "\020bandera.flags.v1B\017ChangeSetsProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\232%\012"
         "a\012"
         "\001\014\022\003\000\000\000\032W Change sets: changes of one organization that take effect together, at once or later.\012"
         "\012"
@@ -9020,6 +9022,9 @@ static const cgrpc_file files[] = {
         "b\012"
         "\004\004\000\002!\022\003\000\000\000\032U For a proposal: the schedule that stays until this is approved; 0 if there is none.\012"
         "\012"
+        "g\012"
+        "\004\004\000\002\042\022\003\000\000\000\032Z Whether `confirmed_ids` or `confirmed_exclusions` is empty because it would be too long.\012"
+        "\012"
         "3\012"
         "\002\004\001\022\003\000\000\000\032( An approval of a scheduled change set.\012"
         "\012"
@@ -9076,7 +9081,7 @@ static const cgrpc_file files[] = {
         "K\012"
         "\004\004\003\002\010\022\003\000\000\000\032> The first ID of a segment for which the two do the opposite.\012"
         "b\006proto3",
-        6879,
+        7025,
     },
     {
         "bandera/client/v1/changes.proto",

@@ -256,6 +256,14 @@ package struct IDList: Equatable, Sendable {
     ) throws(SheetProblem) {
         self.heading = rows.first?.cells[column] ?? ""
         let header = rows.first?.cells ?? []
+        // R numbers its rows in a column without a heading.
+        if rows.count > 1, self.origin.sheet == nil,
+            zip(rows.dropFirst(), 1...).allSatisfy({
+                $0.cells.count == header.count + 1 && Int($0.cells[0]) == $1 && $0.cells.last != ""
+            })
+        {
+            throw SheetProblem(.rowsAreNumbered)
+        }
         // Exports that were joined repeat their header.
         for index in rows.indices.dropFirst() where rows[index].cells != header {
             let row = rows[index]
@@ -267,6 +275,19 @@ package struct IDList: Equatable, Sendable {
                 Self.endsInID(self.heading) || Set(row.cells).isSuperset(of: header)
             {
                 throw SheetProblem(.columnsChange, row: row.number)
+            }
+            if row.number > rows[index - 1].number + 1, Self.filled(row).count == 1,
+                index > rows.startIndex + 1,
+                let next = rows[(index + 1)...].first
+            {
+                let problem = SheetProblem(
+                    .sectionTitle(Self.filled(row)[0].prefix(40)),
+                    row: row.number
+                )
+                guard next.cells != header else { throw problem }
+                if [rows[index - 1], next].allSatisfy({ Self.filled($0).count > 1 }) {
+                    self.doubt = self.doubt ?? problem
+                }
             }
             // An unquoted separator in a name moves the later cells.
             if column > 0, self.origin.sheet == nil,

@@ -16,10 +16,20 @@ struct IDListTests {
     @Test(arguments: [
         "ana\n3f2b8c1e-9d4a-4b7...": "does not look like", "{1001,1002}": "does not look like",
         "ana\nID\nluis": "does not look like",
+        "User ID,Name\nu1,Ana\n,\nRemoved,\nu9,Eva": "title of another section",
         " who\n-----\n ana\n(5000 rows)": "says 5000 rows",
     ])
     func aDoubtIsNamed(text: String, cause: String) throws {
         #expect(try IDList(Array(text.utf8)).warnings.contains { $0.english.contains(cause) })
+    }
+
+    @Test(arguments: [
+        "User ID,Name\nu1,Ana\n,\nWaitlist,\nUser ID,Name\nu9,Eva",
+        "user_id\nu1\n\nWaitlist\nuser_id\nu9",
+        "user_id,name\n1,u1,Ana\n2,u2,Luis",
+    ])
+    func aSecondTableAndNumberedRowsAreRefused(text: String) {
+        #expect(throws: SheetProblem.self) { try self.ids(text) }
     }
 
     @Test func aCountInTheColumnOfIDsIsRefused() {

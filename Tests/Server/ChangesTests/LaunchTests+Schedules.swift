@@ -86,7 +86,7 @@ extension LaunchTests {
     @Test func aWiderStopNamesThePartThatAnEarlierOneHas() throws {
         try self.run("flag on pay --everybody", "flag off pay --company a")
         let warnings = try self.admin.command("flag off pay --company a,b").error
-        #expect(warnings.contains("flag pay was off already for company a:"))
+        #expect(warnings.contains("flag pay was off already for company a"))
     }
 
     @Test(arguments: ["--at 1h", "--propose"])

@@ -267,4 +267,123 @@ struct TimedAccessTests {
         )
         #expect(try !self.gets("--user eva", after: 1))
     }
+
+    @Test func anExtensionIsOutdatedOnceTheEndHasCome() throws {
+        let id = try self.admin.run("flag off pay --user ana --at 1h")["id"]
+        let proposal = try self.admin.addMember("amy").run("schedule move \(id) --at 9h --propose")[
+            "id"
+        ]
+        #expect(try !self.gets("--user ana", after: 1))
+        #expect(try self.admin.addMember("bob").outcome("proposal approve \(proposal)").status != 0)
+    }
+
+    @Test func theLastApprovedExtensionHolds() throws {
+        let id = try self.admin.run("flag off pay --user ana --at 1h")["id"]
+        let (amy, bob) = (try self.admin.addMember("amy"), try self.admin.addMember("bob"))
+        let proposals = try [2, 4].map {
+            try amy.run("schedule move \(id) --at \($0)h --propose")["id"]
+        }
+        for proposal in proposals { try bob.run("proposal approve \(proposal)") }
+        #expect(try self.gets("--user ana", after: 3) && !self.gets("--user ana", after: 1))
+    }
+
+    @Test(arguments: ["flag off pay", "flag emergency-rollback pay --reason incident"])
+    func theEndOfAWholeBetaOutlastsAnIncident(incident: String) throws {
+        try self.admin.run("flag off pay --at 1h")
+        try self.admin.run(incident)
+        try self.admin.run("flag on pay --after-rollback")
+        #expect(try self.gets("--user ana") && !self.gets("--user ana", after: 1))
+    }
+
+    @Test func aSwitchNamesTheRemovalThatItOutlasts() throws {
+        let id = try self.admin.run("segment remove beta ana --at 1h")["id"]
+        try self.admin.run("flag off pay --user ana")
+        #expect(
+            try self.admin.command("flag on pay --user ana").error.contains(
+                "set \(id) will take ana"
+            )
+        )
+        try self.admin.run("undo")
+        try self.admin.run("flag remove-exception pay --user ana")
+        #expect(try self.gets("--user ana") && !self.gets("--user ana", after: 1))
+    }
+
+    @Test func aListNamesTheNewMemberWhoHasAnException() throws {
+        try self.admin.run("flag off pay --user eva")
+        #expect(
+            try self.admin.command("segment add beta eva luis").error.contains(
+                #"stays off for "eva","#
+            )
+        )
+    }
+
+    @Test func anUndoNamesALongEndThatFoundNothingToDo() throws {
+        let users = (0...64).map { "u\($0)" }.joined(separator: " ")
+        try self.admin.run("segment add beta \(users)")
+        let end = try self.admin.run("segment remove beta \(users) --at 1h")["id"]
+        let mistake = try self.admin.run("segment add beta wrong --only")["id"]
+        self.admin.cluster.skip(.seconds(3_601))
+        #expect(
+            try self.admin.command("undo \(mistake) --yes").error.contains("set \(end) has edited")
+        )
+    }
+
+    @discardableResult
+    private func commit(companies: String) throws -> String {
+        let file =
+            "flags: [{key: new, enabled: true, status: active, rollout_percentage: 100, target_companies: [\(companies)]}]"
+        return try self.admin.command("apply -f - --source git", input: file).error
+    }
+
+    @Test func aCompanyThatAnIncidentHasNamedDoesNotLeaveInSilence() throws {
+        try self.commit(companies: "c1, c2")
+        try self.admin.run("flag off new --company c2")
+        #expect(
+            try self.admin.command("flag on new --company c2").error.contains(
+                "now names company c2"
+            )
+        )
+        #expect(try self.commit(companies: "c1").contains(#"stays on for "c2""#))
+    }
+
+    @Test func filesThatAddACompanyNameTheEndOfItsTrial() throws {
+        try self.commit(companies: "c1")
+        try self.admin.run("flag on new --company c2")
+        let id = try self.admin.run("flag off new --company c2 --at 1h")["id"]
+        #expect(try self.commit(companies: "c1, c2").contains("set \(id)"))
+    }
+
+    @Test func theWayBackFromARollbackKeepsANarrowerAudience() throws {
+        try self.commit(companies: "c1, c2")
+        try self.admin.run("flag emergency-rollback new --reason incident")
+        try self.commit(companies: "c1")
+        #expect(
+            try self.admin.refusal("flag on new --after-rollback").contains(
+                "new --after-rollback 100%"
+            )
+        )
+        try self.admin.run("flag on new --after-rollback 100%")
+        let served = try ["c1", "c2"].map {
+            try self.admin.run("evaluate new --user u --company \($0)")["value"]
+        }
+        #expect(served == [true, false])
+    }
+
+    @Test func aBlockNamesTheCompanyThatWillPassIt() throws {
+        let file =
+            "flags: [{key: new, enabled: true, status: active, rules: ['stop: segment block -> off']}]"
+        try self.admin.command("apply -f -", input: file)
+        let id = try self.admin.run("flag on new --company c1 --at 1h")["id"]
+        #expect(
+            try self.admin.command("segment add block eva").error.contains(
+                "set \(id) will turn flag new on"
+            )
+        )
+        try self.admin.run("flag off new --segment block")
+        self.admin.cluster.skip(.seconds(3_601))
+        let served = try ["eva", "u"].map {
+            try self.admin.run("evaluate new --user \($0) --company c1")["value"]
+        }
+        #expect(served == [false, true])
+    }
 }

@@ -46,7 +46,7 @@ extension SwitchIntent {
         let onlyEditsIDs =
             fields.isSubset(of: FlagMerge.recipientFields) && old.isKept(by: new)
             && new.isKept(by: old)
-        return self.exception == nil && onlyEditsIDs ? [] : nil
+        return self.exception == nil && !self.isForEverybody && onlyEditsIDs ? [] : nil
     }
 }
 

@@ -45,7 +45,8 @@ struct FlagEdit: Sendable {
         despite conflicts: [ChangeConflict],
         _ budget: inout MergeBudget
     ) -> Bool {
-        guard let intent = set.intent, set.at != nil, self.keepsLocks else { return false }
+        guard let intent = set.intent, set.at != nil, self.keepsLocks || intent.isForEverybody
+        else { return false }
         guard intent.isOn else { return true }
         // Reviewers saw a draft as it was.
         guard conflicts.allSatisfy(\.onlyConcernsRecipients),

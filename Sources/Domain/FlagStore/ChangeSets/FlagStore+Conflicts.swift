@@ -79,6 +79,12 @@ extension FlagStore {
                 let claims = merges ? waiting[id]?.joined : waiting[id]
             else { return nil }
             let set = stored.set
+            // An end that has come can no longer be moved.
+            if let applied, self.superseded(by: set)?.id == applied.id,
+                let own = stored.parts.first.flatMap({ changes[claims.object(of: $0)] })
+            {
+                return (id, own.conflict)
+            }
             // Later files amend those that wait themselves.
             if origin.source != ChangeSet.fileSource || !set.isCopy,
                 let conflict = lists.conflict(of: stored, claims, &merge)

@@ -39,6 +39,14 @@ extension FlagStore {
             ? patch.removed.isEmpty && patch.excluded.isEmpty : patch.added.isEmpty
     }
 
+    /// The schedule that a proposal is to replace, under its last ID; `nil` if it has none.
+    package func superseded(by set: ChangeSet) -> ChangeSet? {
+        guard set.state == .proposed,
+            let old = self.changeSets[set.organization, set.supersedes]?.set
+        else { return nil }
+        return old.state == .cancelled ? self.lastSuccessor(of: old) : old
+    }
+
     /// The applied switches that have turned a flag off for somebody, or found it so, and that nobody has undone.
     package func stops(of key: FlagKey, in place: EnvironmentID) -> [ChangeSet] {
         let applied = self.changeSets(of: place.organization).filter { $0.state == .applied }

@@ -26,12 +26,12 @@ extension FlagStore {
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
         let set = stored.set
-        guard self.changeSets[set.organization, set.supersedes]?.set.isWaiting == true else {
+        guard let old = self.superseded(by: set), old.isWaiting else {
             return try self.accept(stored, approvedAs: proposal, stamp)
         }
         var store = self
         let withdrawn = try store.withdraw(
-            set.supersedes,
+            old.id,
             of: set.organization,
             for: set.id,
             keepsDependents: set.succession != nil,

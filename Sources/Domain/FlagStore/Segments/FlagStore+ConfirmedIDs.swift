@@ -14,12 +14,14 @@ extension FlagStore {
         let lists = [root.included] + parts.map(\.element.definition.included)
         let members = IDSet(lists.joined().filter(named.contains))
         let excluded = IDSet(patch.excluded.isEmpty ? [] : root.excluded)
-        let few = { (ids: [String]) in ids.count <= ChangeSetLimits.confirmedIDsMax ? ids : [] }
+        let confirmed = [
+            patch.added.filter(members.contains) + patch.removed.filter { !members.contains($0) },
+            patch.excluded.filter(excluded.contains),
+        ]
+        let kept = confirmed.map { $0.count <= ChangeSetLimits.confirmedIDsMax ? $0 : [] }
         var result = stored
-        result.set.confirmedIDs = few(
-            patch.added.filter(members.contains) + patch.removed.filter { !members.contains($0) }
-        )
-        result.set.confirmedExclusions = few(patch.excluded.filter(excluded.contains))
+        (result.set.confirmedIDs, result.set.confirmedExclusions) = (kept[0], kept[1])
+        result.set.hasConfirmedMore = kept.map(\.count) != confirmed.map(\.count)
         return result
     }
 
@@ -27,7 +29,8 @@ extension FlagStore {
     package func confirmations(of key: String, in place: EnvironmentID) -> [ChangeSet] {
         self.changeSets(of: place.organization).filter {
             $0.state == .applied && $0.segments == [key] && $0.environments == [place.environment]
-                && !($0.confirmedIDs.isEmpty && $0.confirmedExclusions.isEmpty)
+                && (!$0.confirmedIDs.isEmpty || !$0.confirmedExclusions.isEmpty
+                    || $0.hasConfirmedMore)
         }
     }
 }

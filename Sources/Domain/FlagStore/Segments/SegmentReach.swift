@@ -62,6 +62,19 @@ package struct SegmentReach {
         return Set(self.testers.lazy.filter { $0[0] != field }.map { .string($0[1]) })
     }
 
+    /// Those of some IDs of one of `giving` for which the flag is off by name.
+    package func ids(
+        exceptedFrom key: String,
+        among ids: @autoclosure () -> Set<Value>
+    ) -> Set<Value> {
+        let field = self.segments[key]?.field
+        let rows = FlagRanking(self.flag).rows.filter {
+            $0.share == .none && $0.list?.field == field
+        }
+        let stopped = Set(rows.flatMap(\.ids).map(Value.string))
+        return stopped.isEmpty ? [] : stopped.intersection(ids())
+    }
+
     /// Those of some IDs that the flag also names outside one of `giving`.
     package func ids(givenBesides key: String, among ids: Set<Value>) -> Set<Value> {
         guard !ids.isEmpty, let field = self.segments[key]?.field else { return [] }

@@ -2170,6 +2170,8 @@ package struct ChangeSet: Hashable, Sendable {
     package var intent: SwitchIntent?
     /// For a proposal: the schedule that stays until this is approved; 0 if there is none.
     package var supersedes: Revision
+    /// Whether `confirmed_ids` or `confirmed_exclusions` is empty because it would be too long.
+    package var hasConfirmedMore: Bool
 
     package init(
         id: Revision,
@@ -2205,7 +2207,8 @@ package struct ChangeSet: Hashable, Sendable {
         confirmedIDs: [String] = [],
         confirmedExclusions: [String] = [],
         intent: SwitchIntent? = nil,
-        supersedes: Revision = .zero
+        supersedes: Revision = .zero,
+        hasConfirmedMore: Bool = false
     ) {
         self.id = id
         self.organization = organization
@@ -2241,6 +2244,7 @@ package struct ChangeSet: Hashable, Sendable {
         self.confirmedExclusions = confirmedExclusions
         self.intent = intent
         self.supersedes = supersedes
+        self.hasConfirmedMore = hasConfirmedMore
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -2262,13 +2266,14 @@ package struct ChangeSet: Hashable, Sendable {
             && lhs.confirmedIDs.isSame(as: rhs.confirmedIDs)
             && lhs.confirmedExclusions.isSame(as: rhs.confirmedExclusions)
             && lhs.intent == rhs.intent && lhs.supersedes == rhs.supersedes
+            && lhs.hasConfirmedMore == rhs.hasConfirmedMore
     }
 }
 
 extension ChangeSet: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 34 + self.organization.packedBytesMax + self.source.packedBytesMax
+        fieldBytesMax * 35 + self.organization.packedBytesMax + self.source.packedBytesMax
             + self.reason.packedBytesMax + self.author.packedBytesMax
             + self.authorToken.packedBytesMax + self.environments.packedBytesMax
             + self.flags.packedBytesMax + self.counts.packedBytesMax + self.conflict.packedBytesMax
@@ -2288,6 +2293,7 @@ extension ChangeSet: Documented {
         "finished_at", "finished_by", "revision", "undoes", "home", "approved", "approvals",
         "source_name", "first_created_at", "mergeable", "list_counts", "segments", "first_id",
         "id_counts", "confirmed_ids", "confirmed_exclusions", "intent", "supersedes",
+        "confirmed_more",
     ]
 
     /// An object of `id`, `organization`, `state`, `source`, `reason`, `author`,
@@ -2295,7 +2301,7 @@ extension ChangeSet: Documented {
     /// `conflict`, `problem`, `first_revision`, `finished_at`, `finished_by`, `revision`,
     /// `undoes`, `home`, `approved`, `approvals`, `source_name`, `first_created_at`,
     /// `mergeable`, `list_counts`, `segments`, `first_id`, `id_counts`, `confirmed_ids`,
-    /// `confirmed_exclusions`, `intent`, `supersedes`.
+    /// `confirmed_exclusions`, `intent`, `supersedes`, `confirmed_more`.
     package var document: Value {
         .document([
             "id": .whole(self.id.rawValue), "organization": .string(self.organization),
@@ -2317,6 +2323,7 @@ extension ChangeSet: Documented {
             "confirmed_exclusions": .texts(self.confirmedExclusions),
             "intent": self.intent.map(\.document) ?? .null,
             "supersedes": .revision(self.supersedes),
+            "confirmed_more": .ifTrue(self.hasConfirmedMore),
         ])
     }
 
@@ -2361,7 +2368,8 @@ extension ChangeSet: Documented {
             confirmedIDs: try reader.texts("confirmed_ids"),
             confirmedExclusions: try reader.texts("confirmed_exclusions"),
             intent: try reader.itemIfAny("intent"),
-            supersedes: try reader.revision("supersedes")
+            supersedes: try reader.revision("supersedes"),
+            hasConfirmedMore: try reader.bool("confirmed_more", default: false)
         )
     }
 }

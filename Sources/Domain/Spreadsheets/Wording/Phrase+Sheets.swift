@@ -167,6 +167,17 @@ extension Phrase {
         es:
             "la primera fila tiene valores, y no encabezados: agrega encima una fila que llame ID a una columna"
     )
+    static let sectionTitle = Phrase(
+        en:
+            "'{0}' looks like the title of another section: keep only the rows that belong to the list",
+        es: "'{0}' parece el título de otra sección: deja solo las filas que pertenecen a la lista"
+    )
+    static let rowsAreNumbered = Phrase(
+        en:
+            "each row begins with its number, for which there is no heading: save the table without row names",
+        es:
+            "cada fila empieza con su número, que no tiene encabezado: guarda la tabla sin nombres de fila"
+    )
     static let columnsChange = Phrase(
         en: "another table begins, with its columns in another order: send each table by itself",
         es: "empieza otra tabla, con sus columnas en otro orden: envía cada tabla por separado"

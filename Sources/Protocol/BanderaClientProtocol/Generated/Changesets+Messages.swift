@@ -60,6 +60,7 @@ extension ChangeSet: WireStruct {
         message.confirmed_exclusions = arena.strings(self.confirmedExclusions)
         message.intent = self.intent?.build(in: arena)
         message.supersedes = self.supersedes.rawValue
+        message.confirmed_more = self.hasConfirmedMore ? 1 : 0
     }
 
     package init(_ message: UnsafePointer<Bandera__Flags__V1__ChangeSet>) throws(WireError) {
@@ -131,7 +132,8 @@ extension ChangeSet: WireStruct {
                 "confirmed exclusions"
             ),
             intent: try readMessageIfAny(raw.intent),
-            supersedes: Revision(raw.supersedes)
+            supersedes: Revision(raw.supersedes),
+            hasConfirmedMore: raw.confirmed_more != 0
         )
     }
 }

@@ -1,4 +1,7 @@
 internal import Advice
+internal import BanderaClientProtocol
+internal import BanderaReleases
+internal import BanderaWire
 internal import FlagStore
 internal import Flags
 internal import Service
@@ -84,6 +87,45 @@ extension PlanningContext {
             let lost = patch.removed.filter(ids.contains)
             guard !lost.isEmpty else { return nil }
             return self.reminder(of: stored, adding: false, lost, in: patch.environment)
+        }
+    }
+
+    /// Names the waiting edits that take an ID out of a list of a flag, and no longer end its access once a switch names it.
+    func warnings(
+        aboutNaming switches: [FlagSwitch],
+        in flag: Flag,
+        of place: EnvironmentID,
+        _ terms: ChangeTerms
+    ) throws(Status) -> [Phrase] {
+        let owner = place.organization
+        guard !flag.targeting.segmentKeys.isEmpty, self.store.hasWaitingChanges(in: owner) else {
+            return []
+        }
+        let lists = SegmentReach(of: flag, in: SegmentIndex { self.store.segment(place, $0) })
+            .giving
+        let (schedules, proposals) = self.waitingSets(
+            of: owner,
+            after: try ScheduledTime(terms.at, of: owner, in: self)?.time
+        )
+        return (schedules + proposals).compactMap { stored in
+            guard let patch = SegmentPatch(stored.parts), patch.environment == place,
+                lists.contains(patch.key)
+            else { return nil }
+            let field = self.store.segment(place, patch.key)?.definition.field
+            let named = IDSet(
+                switches.map(\.group.condition).filter { $0.listedField == field }.flatMap {
+                    $0.first?.texts ?? []
+                }
+            )
+            let ids = (patch.removed + patch.excluded).filter(named.contains)
+            return ids.isEmpty
+                ? nil
+                : .outlastsRemoval(
+                    stored.set.id,
+                    ids.shortList { TextRules.abridged($0) },
+                    patch.key,
+                    flag.key
+                )
         }
     }
 

@@ -119,6 +119,11 @@ struct Undoing {
             try self.keepLaterEdits(of: present.definition, in: &wanted, change, confirmations)
         }
         guard wanted != present.definition else { return true }
+        for set in confirmations where set.hasConfirmedMore {
+            self.warnings.append(
+                .undoMayReverse(set.id, change.object.phrase, ChangeSetLimits.confirmedIDsMax)
+            )
+        }
         self.stages[.restoreObjects, default: []].append(
             WriteRequest(command: .putSegment(environment, wanted), basedOn: present.revision)
         )

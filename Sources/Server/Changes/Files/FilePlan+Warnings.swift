@@ -1,5 +1,6 @@
 internal import Advice
 internal import BanderaClientProtocol
+internal import BanderaReleases
 internal import BanderaWire
 internal import Declarative
 internal import FlagStore
@@ -27,6 +28,13 @@ extension FilePlan {
             else { return [] }
             var wanted = flag
             wanted.targeting = stated.targeting
+            wanted.targeting.targets.append(
+                Target(
+                    variation: flag.onVariation,
+                    attribute: OverrideLevel.company.attribute,
+                    values: stated.audience.companies
+                )
+            )
             let warnings = [flag, wanted].map {
                 context.store.reversals(of: $0, in: place) { context.scheduledTime($0, of: owner) }
             }

@@ -40,7 +40,9 @@ extension ScheduleAmendment {
                     let revision = try await context.commit(write, answer: nil)
                     set.committed(as: revision, in: try await context.host.state())
                 }
-                warnings.append(Phrase.replacesSchedule(set.answer.id, self.set.id).english)
+                if set.answer.id != self.set.id {
+                    warnings.append(Phrase.replacesSchedule(set.answer.id, self.set.id).english)
+                }
                 warnings += set.answer.warnings.filter { !warnings.contains($0) }
                 // It can reach users whom the overruled values would have kept out.
                 warnings += set.answer.effects.filter { $0.kind == "gain" }.map {

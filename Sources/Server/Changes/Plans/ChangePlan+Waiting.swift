@@ -24,9 +24,7 @@ extension ChangePlan {
     ) {
         let set = stored.set
         let parts = some ?? Array(stored.parts)
-        let superseded = reader.store.changeSet(set.supersedes, of: set.organization).flatMap {
-            $0.set.isWaiting ? $0.set : nil
-        }
+        let superseded = reader.store.superseded(by: set).flatMap { $0.isWaiting ? $0 : nil }
         let store = reader.store.without(set.id, of: set.organization).without(
             superseded?.id ?? set.id,
             of: set.organization

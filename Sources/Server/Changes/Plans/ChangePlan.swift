@@ -1,9 +1,11 @@
 package import Advice
 package import BanderaClientProtocol
+internal import BanderaReleases
 internal import BanderaWire
 internal import Declarative
 package import FlagStore
 package import Flags
+internal import Merging
 internal import Service
 
 /// The consequences of changes: their differences, effects on users, warnings, and required rights and approvals.
@@ -216,6 +218,7 @@ extension ChangePlan {
         )
         self.warn(self.effects.numberWarnings(since: before))
         if self.source == FilePlan.source { self.checkNewStops(leaving: after) }
+        self.checkAudiences(leaving: after)
         if asked.count == 1 { self.checkRestore(asked[0].command) }
         self.checkWaitingChanges(
             against: self.patch.isEmpty ? asked : self.patch,
@@ -238,6 +241,22 @@ extension ChangePlan {
             let ahead = rows.passing(stops).flatMap(\.singles).filter(known.contains)
             guard !ahead.isEmpty else { continue }
             self.warn([.passesNewStop(new.key, stops.phrase { $1 }, ahead.phrase { $1 })])
+        }
+    }
+
+    /// Warns of the companies that leave the audience of a flag, and keep it by name.
+    private mutating func checkAudiences(leaving store: FlagStore) {
+        guard self.source != ChangeSet.switchSource else { return }
+        for case .flag(let row) in self.effects {
+            guard let old = row.before?.rolloutAudience.companies, !old.isEmpty,
+                let flag = store.flag(row.environment, row.after.key)?.flag, flag.isServing,
+                case let new = flag.rolloutAudience.companies, !new.isEmpty, new != old
+            else { continue }
+            let named = FlagRanking(flag).rows.filter { $0.level == .company && $0.share > .none }
+            let ids = Set(old).subtracting(new).intersection(named.flatMap(\.ids))
+            if let names = Set(ids.map(Value.string)).names {
+                self.warn([.namedCompaniesStay(flag.key, names)])
+            }
         }
     }
 

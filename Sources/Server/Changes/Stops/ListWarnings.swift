@@ -2,6 +2,7 @@ internal import Advice
 internal import BanderaReleases
 internal import FlagStore
 internal import Flags
+internal import Merging
 
 /// Names the IDs for which a change of lists or rules does something else than its differences show.
 struct ListWarnings {
@@ -48,7 +49,7 @@ struct ListWarnings {
         }
     }
 
-    /// The IDs that join a blocklist or leave a list of pilots, and keep a flag that names them elsewhere.
+    /// The IDs that join a blocklist or leave a list of pilots, and keep a flag that names them elsewhere; or the reverse.
     private func idleEdits(isByHand: Bool) -> [Phrase] {
         Dictionary(grouping: self.changed, by: \.wholeKey).sorted { $0.key < $1.key }.flatMap {
             key,
@@ -68,6 +69,9 @@ struct ListWarnings {
                     if let ids = reach.ids(passing: key, among: joined).names {
                         return .namedIDsPass(name, ids, key)
                     }
+                    if !joined.isEmpty, let warning = self.laterPass(of: key, in: name, reach) {
+                        return warning
+                    }
                     guard isByHand, let others = reach.others(passing: key).names,
                         !joined.isEmpty
                     else { return nil }
@@ -78,12 +82,38 @@ struct ListWarnings {
                     let warning = Phrase.othersPass(name, others, key)
                     return isOfUsers ? .putSegmentFirst(warning) : warning
                 }
-                guard isByHand, reach.giving.contains(key) else { return nil }
+                guard reach.giving.contains(key) else { return nil }
+                if let ids = reach.ids(exceptedFrom: key, among: joined).names {
+                    return .namedIDsStayOff(name, ids, Phrase.removeException)
+                }
+                // Files that also change the flag can move an ID out of its list on purpose.
+                guard isByHand || !self.flags.contains(where: { $0.key == name }) else {
+                    return nil
+                }
                 return reach.ids(givenBesides: key, among: left).names.map {
                     .namedIDsStay(name, $0, key)
                 }
             }
         }
+    }
+
+    /// Names the first waiting switch that will put a company ahead of a blocklist of users.
+    private func laterPass(of key: String, in name: FlagKey, _ reach: SegmentReach) -> Phrase? {
+        guard let flag = self.store.flag(self.place, name)?.flag,
+            self.store.segment(self.place, key)?.definition.field == Flag.targetingKeyName
+        else { return nil }
+        let object = ChangedObject(.flag, name.rawValue, in: self.place.environment)
+        let sets = self.store.changeSets(changing: object, of: self.place.organization)
+        guard
+            let set = sets.first(where: {
+                $0.intent?.isOn == true && $0.intent?.companies.isEmpty == false
+            }),
+            let result = set.intent.flatMap(flag.switched),
+            let ids = SegmentReach(of: result, in: self.segments).others(passing: key).subtracting(
+                reach.others(passing: key)
+            ).names
+        else { return nil }
+        return .putSegmentFirst(Phrase.othersWillPass(set.id, name, ids, key))
     }
 
     /// The blocked IDs that a switch names, and the scheduled block that it goes ahead of.

@@ -12,8 +12,10 @@ extension SwitchFlagRequest {
     func intent(of switches: [FlagSwitch], from flag: Flag, to wanted: Flag) -> SwitchIntent? {
         let waits = self.terms.isProposal || !self.terms.at.isEmpty
         let canStart = waits && flag.canTakeUsers && (wanted != flag || !self.terms.at.isEmpty)
+        // A proposal for the whole flag is outdated by the same decision of somebody else.
+        let canStop = !switches.isEmpty || !self.terms.isProposal || !self.terms.at.isEmpty
         guard !self.isExclusive, !self.removesException,
-            self.isOn ? canStart && !switches.isEmpty : !waits || !switches.isEmpty
+            self.isOn ? canStart && !switches.isEmpty : canStop
         else { return nil }
         var intent = SwitchIntent(isOn: self.isOn)
         for one in switches {

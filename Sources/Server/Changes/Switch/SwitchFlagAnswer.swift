@@ -124,6 +124,9 @@ extension SwitchFlagRequest: ChangeSetRequest {
             draft.warnings += wording.warnings(aboutNamedStopsOf: switches, results, in: wanted)
         }
         if self.isOn { draft.warnings += wording.warnings(aboutExceptionsLostIn: wanted) }
+        if self.isOn, flag.isServing, !self.isExclusive {
+            draft.warnings += wording.warnings(aboutPinning: switches)
+        }
         if isAlone { draft.warnings += wording.warnings(aboutGroupsLostIn: wanted) }
         if !self.isOn, self.namesUsers {
             draft.warnings += wording.warnings(aboutRowsLostIn: wanted)
@@ -146,6 +149,14 @@ extension SwitchFlagRequest: ChangeSetRequest {
             ) {
                 present.scheduledTime($0, of: self.organization)
             }
+        }
+        if self.isOn {
+            draft.warnings += try present.warnings(
+                aboutNaming: switches,
+                in: wanted,
+                of: place,
+                self.terms
+            )
         }
         if let id = self.users.first(where: { $0.contains(" ") || $0.contains(";") }) {
             draft.warnings.append(.isOneUser(TextRules.quoted(id)))
@@ -393,7 +404,10 @@ extension SwitchFlagRequest: ChangeSetRequest {
         } else if !flag.isForAnybody || flag.status == .rolledBack && past?.rollout ?? .none > .none
         {
             guard past == nil, page?.hasMore == false, page?.isPruned == false else {
-                throw Self.refusal(.onForWhom(self.key, self.arguments, place))
+                let hasGroup = !FlagGroups(flag).groups[0].condition.isEmpty
+                throw Self.refusal(
+                    (hasGroup ? Phrase.onForGroup : .onForWhom)(self.key, self.arguments, place)
+                )
             }
             start.moveRollout(to: .all)
         }

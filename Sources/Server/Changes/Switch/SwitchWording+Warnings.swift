@@ -138,6 +138,15 @@ extension SwitchWording {
         return lost.isEmpty ? [] : [.exceptionsEnd(wanted.key, self.place, self.list(lost))]
     }
 
+    /// The warning about the companies that `on` names after an exception, although their group alone would give them the flag.
+    func warnings(aboutPinning switches: [FlagSwitch]) -> [Phrase] {
+        let stopped = self.repeated(by: switches.filter { $0.listedLevel == .company })
+        let groups = FlagGroups(self.flag).groups.filter { $0.share == .all }
+        let rows = stopped.filter { id in groups.contains { id.implies($0.condition) } }
+            .map { RecipientRow(UserGroup($0, at: .all), .list) }
+        return rows.isEmpty ? [] : [.pinsIDs(self.flag.key, self.list(rows))]
+    }
+
     /// The warning about the shares that a flag had while it was off, and that naming users ends.
     func warnings(aboutGroupsLostIn wanted: Flag) -> [Phrase] {
         let lost = self.flag.recipientRows.groups(lackingIn: wanted).filter {

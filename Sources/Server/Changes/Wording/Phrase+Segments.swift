@@ -156,6 +156,15 @@ extension Phrase {
         es:
             "el flag {0} sigue encendido para {1}, también donde coincide el segmento {2}"
     )
+    static let othersWillPass = Phrase(
+        en: "change set {0} will turn flag {1} on for {2}, also where segment {3} matches",
+        es:
+            "el conjunto de cambios {0} encenderá el flag {1} para {2}, también donde coincide el segmento {3}"
+    )
+    static let namedCompaniesStay = Phrase(
+        en: "flag {0} stays on for {1}, because it also names them in a target",
+        es: "el flag {0} sigue encendido para {1}, porque también los nombra en un destinatario"
+    )
     static let putSegmentFirst = Phrase(
         en: "{0}; to put the segment first, turn the flag off for it",
         es: "{0}; para poner primero el segmento, apaga el flag para él"
@@ -175,6 +184,16 @@ extension Phrase {
             "segment {0} still excludes {1}: to end that, add them by name, without --only (over HTTP: ?ids=…)",
         es:
             "el segmento {0} sigue excluyendo a {1}: para terminar eso, agrégalos por nombre, sin --only (por HTTP: ?ids=…)"
+    )
+    static let outlastsRemoval = Phrase(
+        en:
+            "change set {0} will take {1} out of segment {2}, which no longer ends their access, because flag {3} now names them; to only end an exception, undo this and use 'flag remove-exception'",
+        es:
+            "el conjunto de cambios {0} sacará a {1} del segmento {2}, lo que ya no termina su acceso, porque el flag {3} ahora los nombra; para solo terminar una excepción, deshaz esto y usa 'flag remove-exception'"
+    )
+    static let namedIDsStayOff = Phrase(
+        en: "flag {0} stays off for {1}, because it has an exception for them: {2}",
+        es: "el flag {0} sigue apagado para {1}, porque tiene una excepción para ellos: {2}"
     )
     static let namedIDsStay = Phrase(
         en: "flag {0} stays on for {1}, because it also names them outside segment {2}",

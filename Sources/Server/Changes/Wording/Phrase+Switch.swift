@@ -180,10 +180,8 @@ extension Phrase {
             "la propuesta {0} aún encenderá el flag {1} cuando se apruebe; para detenerlo: {2}"
     )
     static let wasOffAlready = Phrase(
-        en:
-            "flag {0} was off already for {1}: an undo of that earlier change ends it, despite this one",
-        es:
-            "el flag {0} ya estaba apagado para {1}: deshacer ese cambio anterior lo enciende, a pesar de este"
+        en: "flag {0} was off already for {1}",
+        es: "el flag {0} ya estaba apagado para {1}"
     )
     static let rejectCommand = Phrase(
         en: "bandera proposal reject {0} -e {1}",
@@ -218,6 +216,18 @@ extension Phrase {
             "the earlier users of flag {0} cannot be brought back: say who gets it, or give it to all, as in 'bandera flag on {1} --everybody -e {2}'",
         es:
             "no se pueden recuperar los usuarios anteriores del flag {0}: indica quién lo recibe, o dáselo a todos, como en 'bandera flag on {1} --everybody -e {2}'"
+    )
+    package static let onForGroup = Phrase(
+        en:
+            "the earlier users of flag {0} cannot be brought back: say who gets it, or give it to all of its present group, as in 'bandera flag on {1} 100% -e {2}'",
+        es:
+            "no se pueden recuperar los usuarios anteriores del flag {0}: indica quién lo recibe, o dáselo a todo su grupo actual, como en 'bandera flag on {1} 100% -e {2}'"
+    )
+    static let pinsIDs = Phrase(
+        en:
+            "flag {0} now names {1}, who will keep it when its groups change; to only end the exception, undo this and use 'flag remove-exception'",
+        es:
+            "el flag {0} ahora nombra a {1}, que lo conservarán cuando cambien sus grupos; para solo terminar la excepción, deshaz esto y usa 'flag remove-exception'"
     )
     package static let alsoForOthers = Phrase(
         en:

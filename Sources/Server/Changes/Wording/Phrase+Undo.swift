@@ -46,6 +46,12 @@ extension Phrase {
         es:
             "{1} pidió después la misma desactivación de {0}, en el conjunto de cambios {2}; para terminarla para ambos, usa 'flag on'"
     )
+    static let undoMayReverse = Phrase(
+        en:
+            "change set {0} has edited {1} since, and found more than {2} IDs as it wanted them: this can reverse it for those, so repeat that edit",
+        es:
+            "el conjunto de cambios {0} editó {1} después, y encontró más de {2} ID como los quería: esto puede revertirlo para ellos, así que repite esa edición"
+    )
     static let editedAgain = Phrase(
         en: "this leaves out {0}, which somebody has edited again in {1} since",
         es: "esto omite a {0}, que alguien volvió a editar después en {1}"

@@ -45,7 +45,11 @@ struct RecipientFields: PanelView {
                 }
             } catch {
                 // A flag that had only some users is not proposed for all.
-                if (error as? Status)?.phrase.id == Phrase.onForWhom.id { usual = .some }
+                if [Phrase.onForWhom.id, Phrase.onForGroup.id].contains(
+                    (error as? Status)?.phrase.id
+                ) {
+                    usual = .some
+                }
             }
         }
         self.choice = self.choices.first { $0.rawValue == form["who"] } ?? usual

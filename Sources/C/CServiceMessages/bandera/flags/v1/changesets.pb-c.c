@@ -187,7 +187,7 @@ void   bandera__flags__v1__change_conflict__free_unpacked
   assert(message->base.descriptor == &bandera__flags__v1__change_conflict__descriptor);
   protobuf_c_message_free_unpacked ((ProtobufCMessage*)message, allocator);
 }
-static const ProtobufCFieldDescriptor bandera__flags__v1__change_set__field_descriptors[34] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__change_set__field_descriptors[35] =
 {
   {
     "id",
@@ -597,6 +597,18 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__change_set__field_desc
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "confirmed_more",
+    35,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__ChangeSet, confirmed_more),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__change_set__field_indices_by_name[] = {
   22,   /* field[22] = approvals */
@@ -607,6 +619,7 @@ static const unsigned bandera__flags__v1__change_set__field_indices_by_name[] = 
   12,   /* field[12] = bytes */
   31,   /* field[31] = confirmed_exclusions */
   30,   /* field[30] = confirmed_ids */
+  34,   /* field[34] = confirmed_more */
   13,   /* field[13] = conflict */
   11,   /* field[11] = counts */
   7,   /* field[7] = created_at_ms */
@@ -637,7 +650,7 @@ static const unsigned bandera__flags__v1__change_set__field_indices_by_name[] = 
 static const ProtobufCIntRange bandera__flags__v1__change_set__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 34 }
+  { 0, 35 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__change_set__descriptor =
 {
@@ -647,7 +660,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__change_set__descriptor =
   "Bandera__Flags__V1__ChangeSet",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__ChangeSet),
-  34,
+  35,
   bandera__flags__v1__change_set__field_descriptors,
   bandera__flags__v1__change_set__field_indices_by_name,
   1,  bandera__flags__v1__change_set__number_ranges,
