@@ -5536,13 +5536,14 @@ static const cgrpc_file files[] = {
         "\012"
         "permission\030\003 \001(\011B\000R\012"
         "permission\022\034\012"
-        "\010recorded\030\004 \001(\010B\000R\010recorded\042\222\001\012"
+        "\010recorded\030\004 \001(\010B\000R\010recorded\042\277\001\012"
         "\014SwitchIntent\022\020\012"
         "\002on\030\001 \001(\010B\000R\002on\022\026\012"
         "\005users\030\002 \003(\011B\000R\005users\022\036\012"
         "\011companies\030\003 \003(\011B\000R\011companies\0226\012"
-        "\011exception\030\004 \001(\0132\026.bandera.flags.v1.RuleB\000R\011exception:\000Bg\012"
-        "\020bandera.flags.v1B\016ResourcesProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\231\015\012"
+        "\011exception\030\004 \001(\0132\026.bandera.flags.v1.RuleB\000R\011exception\022+\012"
+        "\020remove_exception\030\005 \001(\010B\000R\017removeException:\000Bg\012"
+        "\020bandera.flags.v1B\016ResourcesProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\375\015\012"
         "p\012"
         "\001\014\022\003\000\000\000\032f Resources: small documents that the cluster replicates, and that only the service layer understands.\012"
         "\012"
@@ -5611,8 +5612,11 @@ static const cgrpc_file files[] = {
         "\012"
         "[\012"
         "\004\004\003\002\003\022\003\000\000\000\032N The rule that turns the flag off for another group; absent if there is none.\012"
+        "\012"
+        "b\012"
+        "\004\004\003\002\004\022\003\000\000\000\032U With `on`: whether it only ends their exceptions, so that they get what others get.\012"
         "b\006proto3",
-        2617,
+        2762,
     },
     {
         "bandera/client/v1/commands.proto",

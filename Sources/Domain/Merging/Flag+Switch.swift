@@ -5,6 +5,12 @@ package import Flags
 extension Flag {
     /// The flag after a request; `nil` if a company would pass an exception that outranks it.
     package func switched(by intent: SwitchIntent) -> Flag? {
+        guard !intent.removesException else {
+            return intent.lists.reduce(self) {
+                $0.removingExceptions(for: $1.ids, of: $1.level.attribute)
+            }
+            .withoutSpareCopies(since: self)
+        }
         var flag = self
         // As in the plan, a second edit settles the form of the rules.
         for (level, ids) in intent.lists {
@@ -29,6 +35,25 @@ extension Flag {
             || self.status == .draft && self.rollout == .none && !self.isControlled
                 && FlagRanking(self).rows.allSatisfy { $0.share == .none }
                 && FlagGroups(self).groups.allSatisfy { $0.share == .none }
+    }
+
+    /// The flag without the targets that turn it off for some IDs; overrides stay.
+    package func withoutStoppingTargets(for ids: [String], of field: String) -> Flag {
+        let targeted =
+            self.targeting.targets
+            + self.targeting.rules.filter { $0.movedFrom == .targets }.compactMap(\.movedList)
+        let stopped = Set(
+            targeted.filter { $0.field == field && !self.isOn($0.variation) }.flatMap(\.values)
+        )
+        var flag = self
+        flag.unlist(ids.filter(stopped.contains), of: field) { !self.isOn($0) }
+        return flag
+    }
+
+    private func removingExceptions(for ids: [String], of field: String) -> Flag {
+        let flag = self.withoutStoppingTargets(for: ids, of: field)
+        return flag == self
+            ? flag : FlagRanking(flag).stored { $0.openAudience { $0.clauses = $1 } }
     }
 
     private func naming(_ ids: [String], at level: OverrideLevel, isOn: Bool) -> Flag? {
@@ -98,6 +123,9 @@ extension SwitchIntent {
         self.users.count + self.companies.count
             + (self.exception?.clauses.reduce(0) { $0 + $1.values.count } ?? 0)
     }
+
+    /// Whether it turns the flag on, and names users.
+    package var addsUsers: Bool { self.isOn && !self.removesException }
 
     /// Whether it turns the whole flag off.
     package var isForEverybody: Bool { !self.isOn && self.lists.isEmpty && self.exception == nil }

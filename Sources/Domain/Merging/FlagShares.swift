@@ -73,9 +73,9 @@ package struct FlagShares {
         }
     }
 
-    /// Whether it has an exception that another version lacks.
-    package func hasExceptions(beyond other: FlagShares) -> Bool {
-        !self.exceptions.isSubset(of: other.exceptions)
+    /// Whether it has an exception that all of some other versions lack.
+    package func hasExceptions(beyond others: FlagShares...) -> Bool {
+        self.exceptions.contains { key in !others.contains { $0.exceptions.contains(key) } }
     }
 
     /// The IDs, rules and groups that an earlier version served or limited, and that it leaves open; each at 0 %.

@@ -77,7 +77,7 @@ package enum SheetValue {
         let isMarked =
             scalars.first.map { "<(•-".unicodeScalars.contains($0) } == true && Double(text) == nil
         return isMarked || ["NaN", "None", "null", "undefined", "N/A", "ID", "id"].contains(text)
-            || text.hasSuffix("...") || text.hasSuffix("…")
+            || ["...", "…", ":"].contains(where: text.hasSuffix) || text.hasPrefix("ObjectId(")
             || text.hasPrefix("{") != text.hasSuffix("}") || text.hasPrefix("{\"")
             || !text.contains { $0.isLetter || $0.isNumber }
             || scalars.contains { !$0.isASCII && $0.properties.generalCategory == .format }

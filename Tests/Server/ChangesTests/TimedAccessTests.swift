@@ -386,4 +386,46 @@ struct TimedAccessTests {
         }
         #expect(served == [false, true])
     }
+
+    @Test(arguments: ["", "--at 1h"]) func aLaunchNamesTheEndOfATrial(at: String) throws {
+        try self.admin.run("flag on pay --company c1")
+        let id = try self.admin.run("flag off pay --company c1 --at 2h")["id"]
+        #expect(
+            try self.admin.command("flag on pay --everybody \(at)").error.contains(
+                "off for c1 by change set \(id)"
+            )
+        )
+    }
+
+    @Test func anEndThatIsOnlyProposedIsNotPromised() throws {
+        let amy = try self.admin.addMember("amy")
+        let start = try amy.run("flag on pay --company c1 --propose")["id"]
+        #expect(
+            try !amy.command("flag off pay --company c1 --at 1h --propose").error.contains("stops")
+        )
+        #expect(
+            try self.admin.addMember("bob").command("proposal approve \(start)").error.contains(
+                "still needs approval"
+            )
+        )
+    }
+
+    @Test(arguments: [
+        "segment exclude beta ana", "segment exclude beta ana --at 1h",
+        "flag off pay --user ana --at 1h",
+    ])
+    func aScheduledPromotionEndsNoLaterStop(stop: String) throws {
+        try self.admin.run("environment put acme/qa")
+        for command in ["flag create new", "segment add beta ana", "flag on new --segment beta"] {
+            for place in ["qa", "production"] { try self.admin.run("\(command) -e acme/\(place)") }
+        }
+        try self.admin.run("flag on new --user ana -e acme/qa")
+        let id = try self.admin.run("flag promote new --from acme/qa --to acme/production --at 2h")[
+            "id"
+        ]
+        let warning = try self.admin.command(stop.replacing("pay", with: "new")).error
+        #expect(warning.contains("stops change set \(id)"))
+        self.admin.cluster.skip(.seconds(7_201))
+        #expect(try self.admin.run("evaluate new --user ana")["value"] == false)
+    }
 }

@@ -31,22 +31,8 @@ extension FlagStore {
 
 extension SwitchIntent {
     /// Those of its conditions for which a flag states the opposite.
-    fileprivate func conditions(opposing shares: FlagShares) -> [[Clause]] {
+    func conditions(opposing shares: FlagShares) -> [[Clause]] {
         self.conditions.filter { self.isOn ? shares.excepts($0) : shares.share(of: $0) > .none }
-    }
-
-    /// Those that the author of a change should know of; `nil` if only the fields of both can tell.
-    func conditions(affectedBy after: Flag, since before: Flag) -> [[Clause]]? {
-        let (old, new) = (FlagShares(before), FlagShares(after))
-        let changed = new.keys(differingFrom: old)
-        let reversed = self.conditions(opposing: new).filter { changed.contains($0.key) }
-        guard reversed.isEmpty else { return reversed }
-        if self.isOn, !old.isKept(by: new) { return self.conditions }
-        let fields = after.definition.changes(since: before.definition)
-        let onlyEditsIDs =
-            fields.isSubset(of: FlagMerge.recipientFields) && old.isKept(by: new)
-            && new.isKept(by: old)
-        return self.exception == nil && !self.isForEverybody && onlyEditsIDs ? [] : nil
     }
 }
 
@@ -62,7 +48,9 @@ extension ChangeSet {
                 $0.listedField == nil ? $0.text : $0[0].texts.joined(separator: ", ")
             )
         }
-        let sentence: Phrase = self.intent?.isOn == true ? .stillTurnsOnFor : .stillTurnsOffFor
+        let on: Phrase =
+            self.intent?.removesException == true ? .stillEndsException : .stillTurnsOnFor
+        let sentence: Phrase = self.intent?.isOn == true ? on : .stillTurnsOffFor
         return sentence(self.name(show: show), flag, whom, Phrase.cancelCommand(self.id))
     }
 }
@@ -71,6 +59,10 @@ extension Phrase {
     fileprivate static let stillTurnsOnFor = Phrase(
         en: "flag {1} will still be turned on for {2} by {0}; to stop it: {3}",
         es: "{0}, aún encenderá el flag {1} para {2}; para detenerlo: {3}"
+    )
+    fileprivate static let stillEndsException = Phrase(
+        en: "the exception of flag {1} for {2} will still be ended by {0}; to stop it: {3}",
+        es: "{0}, aún terminará la excepción del flag {1} para {2}; para detenerlo: {3}"
     )
     fileprivate static let stillTurnsOffFor = Phrase(
         en: "flag {1} will still be turned off for {2} by {0}; to stop it: {3}",

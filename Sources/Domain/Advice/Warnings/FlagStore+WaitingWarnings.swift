@@ -80,7 +80,7 @@ extension FlagStore {
         for (id, conflict) in consequences.conflicts { conflicts[id] = conflict }
         let merged = Dictionary(consequences.merged.map { ($0.set.id, $0) }) { $1 }
         lazy var abandoned = change.effects.abandonedSegments
-        lazy var edits = change.effects.flagVersions
+        lazy var edits = RecipientChanges(change.effects)
         let source = change.origin.source
         let unmerged =
             change.outlook?.conflicts(in: organization, with: change.effects, from: change.origin)
@@ -107,6 +107,13 @@ extension FlagStore {
                     let conflict = self.conflict(of: stored, withUnplanned: change.effects)
                 {
                     return .stopsSchedule(name, conflict.object)
+                }
+                if mine < theirs, let intent = set.intent,
+                    let edit = stored.parts.first.flatMap({ edits.of($0.object) }),
+                    let affected = edit.conditions(of: intent)
+                {
+                    return affected.isEmpty
+                        ? nil : set.reminder(for: affected, of: edit.after.key, show: show)
                 }
                 if stored.isSegmentPatch,
                     source == ChangeSet.listSource || mine >= theirs && !source.isEmpty
@@ -141,19 +148,21 @@ extension FlagStore {
                     let warning = Phrase.leavesOutIDs(name, ids)
                     return change.reminders[id].map { .nextReason(warning, $0) } ?? warning
                 }
-                if merged[id] != nil, let ids = self.ids(takenFrom: stored, by: edits) {
+                if merged[id] != nil, let ids = self.ids(takenFrom: stored, by: &edits) {
                     return .leavesIDsToYou(name, ids)
                 }
                 if let reminder = change.reminders[id] { return reminder }
                 if self.addsException(change.effects, against: stored) {
                     return .exceptionHolds(name)
                 }
-                if let intent = set.intent, set.at != nil, let object = stored.parts.first?.object,
-                    let (before, after) = edits[object],
-                    let affected = intent.conditions(affectedBy: after, since: before)
+                if let intent = set.intent,
+                    let edit = stored.parts.first.flatMap({ edits.of($0.object) })
                 {
-                    return affected.isEmpty
-                        ? nil : set.reminder(for: affected, of: after.key, show: show)
+                    if edit.addsException(against: intent) { return .exceptionHolds(name) }
+                    if set.at != nil, let affected = edit.conditions(of: intent) {
+                        return affected.isEmpty
+                            ? nil : set.reminder(for: affected, of: edit.after.key, show: show)
+                    }
                 }
                 // Edits of IDs meet only in the IDs of a reminder.
                 guard set.at != nil, set.source.isEmpty || source != ChangeSet.listSource else {
@@ -167,6 +176,10 @@ extension FlagStore {
                 let message: Phrase = set.at == nil ? .outdatesProposal : .stopsSchedule
                 return conflict.namingCause(in: message(name, conflict.object))
             }
+            // No other set stops a scheduled "off", so a start and its end can both be approved.
+            if change.at != nil, change.origin.intent?.isOn == false, set.intent?.isOn == true {
+                return nil
+            }
             // A repeated proposal is the same one.
             let isRepeated =
                 set.author == change.proposer
@@ -177,18 +190,16 @@ extension FlagStore {
     }
 
     /// The IDs that both a change and waiting files edit, and that the merge leaves as the change has them; `nil` for none.
-    private func ids(
-        takenFrom stored: StoredChangeSet,
-        by edits: [ChangedObject: (before: Flag, after: Flag)]
-    ) -> String? {
+    private func ids(takenFrom stored: StoredChangeSet, by edits: inout RecipientChanges) -> String?
+    {
         guard stored.set.source == ChangeSet.fileSource else { return nil }
-        let own = Set(stored.parts.map(\.object))
-        let ids = edits.filter { own.contains($0.key) }.flatMap { object, edit in
-            let both = self.keys(changedBy: stored, in: edit.before, of: object)
-                .intersection(FlagShares(edit.after).keys(differingFrom: FlagShares(edit.before)))
-            return (FlagRanking(edit.before).rows + FlagRanking(edit.after).rows).flatMap { row in
-                row.ids.filter { both.contains([Clause](listing: $0, of: row.field ?? "").key) }
-            }
+        let ids = Set(stored.parts.map(\.object)).flatMap { object -> [String] in
+            guard let edit = edits.of(object) else { return [] }
+            return edit.ids(
+                among: self.keys(changedBy: stored, in: edit.before, of: object).intersection(
+                    edit.keys
+                )
+            )
         }
         return ids.isEmpty ? nil : Set(ids).sorted().shortList { TextRules.abridged($0) }
     }
@@ -275,17 +286,6 @@ extension [Effect] {
         }
         return segments
     }
-
-    /// Their flags before and after them.
-    fileprivate var flagVersions: [ChangedObject: (before: Flag, after: Flag)] {
-        var versions: [ChangedObject: (before: Flag, after: Flag)] = [:]
-        for case .flag(let row) in self {
-            let flag = ChangedObject(.flag, row.after.key.rawValue, in: row.environment.environment)
-            guard let before = versions[flag]?.before ?? row.before else { continue }
-            versions[flag] = (before, row.after)
-        }
-        return versions
-    }
 }
 
 extension StoredChangeSet {
@@ -308,13 +308,18 @@ extension StoredChangeSet {
 
 extension ChangeSet {
     func name(show: (Timestamp) -> Phrase) -> Phrase {
-        self.at.map { .scheduledSet(self.id, self.author, show($0)) }
+        let timed: Phrase = self.state == .proposed ? .unapprovedSet : .scheduledSet
+        return self.at.map { timed(self.id, self.author, show($0)) }
             ?? .proposedSet(self.id, self.author)
     }
 }
 
 extension Phrase {
     fileprivate static let blocks = Phrase(en: "this stops {0}: {1}", es: "esto detiene {0}: {1}")
+    fileprivate static let unapprovedSet = Phrase(
+        en: "change set {0}, which {1} proposed for {2} and which still needs approval",
+        es: "el conjunto de cambios {0}, que {1} propuso para {2} y aún necesita aprobación"
+    )
     fileprivate static let exceptionHolds = Phrase(
         en: "this exception also holds against {0}, which will turn the flag on for more users",
         es: "esta excepción también vale frente a {0}, que encenderá el flag para más usuarios"

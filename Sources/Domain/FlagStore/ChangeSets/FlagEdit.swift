@@ -39,6 +39,12 @@ struct FlagEdit: Sendable {
         return set.intent?.lists.isEmpty == false
     }
 
+    /// Whether it adds no exception that can hold for the users of a request; no user has two IDs of one level.
+    func isApart(from intent: SwitchIntent) -> Bool {
+        self.keepsRules
+            && self.stops.keys.allSatisfy { level in intent.lists.allSatisfy { $0.level == level } }
+    }
+
     /// Whether a schedule needs no merge with it, because planning it again gives the right result.
     func leaves(
         _ set: ChangeSet,
@@ -52,11 +58,7 @@ struct FlagEdit: Sendable {
         guard conflicts.allSatisfy(\.onlyConcernsRecipients),
             !set.isReviewed || self.before.status != .draft
         else { return false }
-        // No user has two IDs of one level.
-        let isApart = self.stops.keys.allSatisfy { level in
-            intent.lists.allSatisfy { $0.level == level }
-        }
-        return isApart && self.keepsRules
+        return self.isApart(from: intent)
             || budget.spend(on: self.after, steps: [set])
                 && self.after.switched(by: intent)?.passesStop(of: self.after, since: self.before)
                     == false

@@ -80,7 +80,8 @@ extension FlagStore {
             else { return nil }
             let set = stored.set
             // An end that has come can no longer be moved.
-            if let applied, self.superseded(by: set)?.id == applied.id,
+            if let applied, set.state == .proposed, set.supersedes != .zero,
+                [applied.id, applied.supersedes].contains(set.supersedes),
                 let own = stored.parts.first.flatMap({ changes[claims.object(of: $0)] })
             {
                 return (id, own.conflict)

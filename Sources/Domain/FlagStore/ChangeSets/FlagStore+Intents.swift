@@ -16,7 +16,7 @@ extension FlagStore {
             let flag = self.flag(place, FlagKey(first.object.subject))?.flag
         else { return parts }
         // Its other users would get it too.
-        guard !intent.isOn || flag.canTakeUsers else {
+        guard !intent.addsUsers || flag.canTakeUsers else {
             throw Refusal(code: .illegalTransition, message: .offForSwitch(flag.key))
         }
         guard let own = flag.parts(doing: intent, insteadOf: parts, of: set) else {
@@ -84,8 +84,8 @@ extension Flag {
         if keepsOverrides, self.stating(exactly: old, of: set).definition == wanted { return old }
         var patch = FlagPatch()
         patch.targets = wanted.targeting.targets
-        if intent.isOn || intent.isForEverybody { patch.enabled = wanted.enabled }
-        if intent.isOn { patch.status = wanted.status }
+        if intent.addsUsers || intent.isForEverybody { patch.enabled = wanted.enabled }
+        if intent.addsUsers { patch.status = wanted.status }
         let stated = [ChangePart(.updateFlag(place, self.key, patch))]
         return self.parts(leadingTo: wanted, replacing: stated, writtenFor: self, in: place)
             .enumerated().map { ChangePart($1.command, basedOn: $0 == 0 ? old[0].basedOn : nil) }

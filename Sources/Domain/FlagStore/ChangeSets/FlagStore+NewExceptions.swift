@@ -69,20 +69,15 @@ extension FlagStore {
 
     /// Whether a change adds an exception that also holds for the users to whom a waiting switch gives the flag.
     package func addsException(_ effects: [Effect], against stored: StoredChangeSet) -> Bool {
-        guard self.rules.mergesWaitingChanges, stored.set.isSwitch else { return false }
+        guard self.rules.mergesWaitingChanges, stored.set.isSwitch, stored.set.intent == nil else {
+            return false
+        }
         return effects.compactMap(Alteration.init).contains { change in
             guard stored.parts.first?.object == change.object, let row = change.row,
                 let before = row.before
             else { return false }
             let old = FlagShares(before)
-            var after = row.after
-            // No user has two IDs of one level.
-            if let lists = stored.set.intent?.lists, lists.count == 1 {
-                for stop in after.stoppedLists(since: before) where stop.level == lists[0].level {
-                    after.unlist(Array(stop.ids), of: lists[0].level.attribute) { _ in true }
-                }
-            }
-            return FlagShares(after).hasExceptions(beyond: old)
+            return FlagShares(row.after).hasExceptions(beyond: old)
                 && FlagShares(before.stating(Array(stored.parts), of: stored.set)).exceeds(old)
         }
     }

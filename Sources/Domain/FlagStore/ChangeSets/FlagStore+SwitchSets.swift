@@ -16,6 +16,9 @@ extension FlagStore {
             let lists = Claims(of: stored.parts).joined.objects
             return changes.lazy.map(\.joined).first { lists[$0.object] != nil }?.conflict
         }
+        if self.rules.mergesWaitingChanges, stored.set.source == ChangeSet.promotionSource {
+            return changes.first { stored.endsException(addedBy: $0) }?.conflict
+        }
         guard stored.set.isSwitch else { return nil }
         let claims = Claims(of: stored.parts)
         return changes.lazy.compactMap { change in
@@ -132,6 +135,15 @@ extension StoredChangeSet {
     /// Whether it is the edit of a list from before format level 5, which states the whole list too.
     fileprivate var isOlderListEdit: Bool {
         self.set.source == ChangeSet.listSource && !self.isSegmentPatch
+    }
+
+    /// Whether its parts would end an exception that a change has added.
+    fileprivate func endsException(addedBy change: Alteration) -> Bool {
+        guard let row = change.row, let before = row.before,
+            case let own = self.parts.filter({ $0.object == change.object }), !own.isEmpty
+        else { return false }
+        let (old, new) = (FlagShares(before), FlagShares(row.after))
+        return new.hasExceptions(beyond: old, FlagShares(row.after.stating(own, of: self.set)))
     }
 
     /// Whether the patches of its only flag do more than set a share or a state.

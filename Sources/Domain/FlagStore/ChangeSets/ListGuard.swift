@@ -61,7 +61,13 @@ struct ListGuard {
                 where bypass.key == segment.subject
                     && (!isByHand || bypass.lead?.hasNewRule == false)
                 {
-                    if difference.isPassed(by: bypass, in: after) { return conflict }
+                    if difference.isPassed(
+                        by: bypass,
+                        in: after,
+                        isPromotion: stored.set.source == ChangeSet.promotionSource
+                    ) {
+                        return conflict
+                    }
                 }
                 conflict.isBeyondMergeLimit = !merge.budget.spend(searching: after.readCount - read)
                 guard !conflict.isBeyondMergeLimit else { return conflict }

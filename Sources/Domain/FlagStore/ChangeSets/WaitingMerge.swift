@@ -7,7 +7,7 @@ internal import Merging
 /// It takes the sets in the order in which they run, because most were planned on the results of earlier schedules.
 struct WaitingMerge: Sendable {
     /// An earlier schedule and its parts for one object, before and after the merge.
-    private struct Step {
+    struct Step {
         let set: ChangeSet
         let old: [ChangePart]
         let merged: ChangeSet
@@ -15,12 +15,12 @@ struct WaitingMerge: Sendable {
     }
 
     var budget = MergeBudget()
-    private let store: FlagStore
+    let store: FlagStore
     /// The segments before and after the change, once a merge has needed them.
-    private var segments: [ChangedObject: (before: SegmentVersion, after: SegmentVersion)] = [:]
+    var segments: [ChangedObject: (before: SegmentVersion, after: SegmentVersion)] = [:]
     /// The same for the IDs that have joined and left them.
-    private var differences: [ChangedObject: ListDifference] = [:]
-    /// The same for flags.
+    var differences: [ChangedObject: ListDifference] = [:]
+    /// The changes of flags, once an intent has needed them.
     private var edits: [ChangedObject: FlagEdit] = [:]
     private var steps: [ChangedObject: [Step]] = [:]
     /// The bytes of the organization's unfinished sets, once a merge has needed them.
@@ -104,45 +104,6 @@ struct WaitingMerge: Sendable {
             conflict.isBeyondMergeLimit = !found.isRollback && self.budget.refusals > refusals
             return conflict
         }
-    }
-
-    /// The parts of a patch without the IDs that changes have decided otherwise; a conflict if no ID or no segment is left.
-    private mutating func parts(
-        _ parts: [ChangePart],
-        of patch: SegmentPatch,
-        after changes: [Alteration],
-        _ conflicts: inout [ChangeConflict]
-    ) -> [ChangePart] {
-        let difference = self.difference(by: changes, in: patch.environment)
-        var conflict = changes.conflict
-        if difference.root.map(patch.fits) == true {
-            conflict.isBeyondMergeLimit = !self.budget.spend(on: patch)
-            if !conflict.isBeyondMergeLimit {
-                let opposites = difference.opposites(in: patch)
-                guard let first = opposites.first else { return parts }
-                conflict.entry = first
-                if opposites.count < patch.count {
-                    let ids = difference.passed(by: patch, among: opposites)
-                    return parts.compactMap { $0.command.segmentPatch?.without(ids) }
-                        .map { ChangePart($0.command) }
-                }
-            }
-        }
-        conflicts.append(conflict)
-        return parts
-    }
-
-    /// What changes have done to the IDs of their segment.
-    mutating func difference(by changes: [Alteration], in place: EnvironmentID) -> ListDifference {
-        if let known = self.differences[changes[0].object] { return known }
-        var (before, after) = self.versions(around: changes, in: place)
-        if before.isDivided, after.isDivided {
-            let keys = Set(changes.map(\.storedSubject))
-            (before, after) = (before.excerpt(of: keys), after.excerpt(of: keys))
-        }
-        let difference = ListDifference(from: before, to: after)
-        self.differences[changes[0].object] = difference
-        return difference
     }
 
     /// The changes of a flag as intents meet them; `nil` unless it is there before and after them.
@@ -266,7 +227,7 @@ struct WaitingMerge: Sendable {
         // It is planned again, and its run turns no flag on for others.
         if let intent = set.intent,
             !intent.isOn || intent.companies.isEmpty
-                || !after.hasMovedLists && after.targeting.rules == before.targeting.rules
+                || self.edit(by: changes)?.isApart(from: intent) == true
         {
             return true
         }
@@ -319,79 +280,8 @@ struct WaitingMerge: Sendable {
         }
     }
 
-    /// The same for a segment.
-    private mutating func segmentParts(
-        _ parts: [ChangePart],
-        of set: ChangeSet,
-        after changes: [Alteration]
-    ) -> [ChangePart]? {
-        let object = changes[0].object
-        guard let place = parts.first?.place else { return nil }
-        var (base, theirs) = self.versions(around: changes, in: place)
-        let (known, stopped) = (base.root?.excluded ?? [], theirs.root?.excluded ?? [])
-        var edited = parts.map(\.object.subject) + changes.map(\.storedSubject)
-        for step in self.steps(before: set, of: object) {
-            let isPatch = step.new.first?.command.segmentPatch != nil
-            guard !isPatch || self.budget.spend(searching: theirs.includedCount),
-                let old = base.resolved(step.old), let new = theirs.resolved(step.new)
-            else { return nil }
-            (base, theirs) = (base.applying(old), theirs.applying(new))
-            edited += (old + new).map(\.object.subject)
-        }
-        var mine = base.applying(parts)
-        // Each ID has one part, so the parts that nobody has edited cost nothing.
-        let isExcerpt = [base, theirs, mine].allSatisfy(\.isDivided)
-        let count = theirs.includedCount
-        if isExcerpt {
-            let keys = Set(edited)
-            (base, theirs, mine) = (
-                base.excerpt(of: keys), theirs.excerpt(of: keys), mine.excerpt(of: keys)
-            )
-        }
-        guard let own = mine.whole, let other = theirs.whole,
-            mine.isDivided
-                || parts.allSatisfy({ $0.object == object || mine[$0.object.subject] == nil }),
-            let common = base.whole,
-            self.budget.spend(on: own.included.count < other.included.count ? other : own)
-        else { return nil }
-        let merge = SegmentMerge(mine: own, theirs: other, base: common, isCopy: set.isCopy)
-        var merged = merge.merged
-        if set.isCopy {
-            // An earlier schedule can have had the same exclusion, which this set was to end.
-            let kept = IDSet(merged.excluded + known)
-            merged.excluded += stopped.filter { !kept.contains($0) }
-        }
-        let added = merged.included.count - other.included.count
-        guard merge.overlap != .conflict,
-            added <= 0 || count + added <= FlagsLimits.listedEntriesMax,
-            let root = theirs.root,
-            let new = try? merged.changes(in: place, isExcerpt: isExcerpt, { theirs[$0] }),
-            // An ID that somebody has put into another part would move to one that the excerpt lacks.
-            !isExcerpt || Set(edited + [root.key]).isSuperset(of: new.map(\.object.subject))
-        else { return nil }
-        return (new.isEmpty ? [.putSegment(place, root)] : new.map(\.command)).map {
-            ChangePart($0, basedOn: parts[0].basedOn)
-        }
-    }
-
-    /// A segment before and after its changes, whether or not the state has them.
-    private mutating func versions(
-        around changes: [Alteration],
-        in place: EnvironmentID
-    ) -> (before: SegmentVersion, after: SegmentVersion) {
-        let object = changes[0].object
-        if let known = self.segments[object] { return known }
-        var before = SegmentVersion(object.subject) { self.store.segment(place, $0) }
-        var after = before
-        let rows = changes.compactMap(\.segments)
-        for row in rows { after[row.key] = row.after }
-        for row in rows.reversed() { before[row.key] = row.before }
-        self.segments[object] = (before, after)
-        return (before, after)
-    }
-
     /// The earlier schedules on whose results a set was planned; one without a source was written for the present.
-    private func steps(before set: ChangeSet, of object: ChangedObject) -> [Step] {
+    func steps(before set: ChangeSet, of object: ChangedObject) -> [Step] {
         guard set.at != nil, !set.source.isEmpty else { return [] }
         return (self.steps[object] ?? []).filter { $0.set.wasSubmitted(before: set) }
     }

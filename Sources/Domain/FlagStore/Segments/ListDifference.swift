@@ -23,9 +23,14 @@ struct ListDifference: Sendable {
     var isEmpty: Bool { self.joined.isEmpty && self.left.isEmpty && self.excluded.isEmpty }
 
     /// Whether a flag would no longer heed one of its IDs.
-    func isPassed(by bypass: SegmentBypass, in segments: SegmentIndex) -> Bool {
-        zip([.added, .removed, .excluded], [self.joined, self.left, self.excluded]).contains {
-            !bypass.passed($0, among: $1.values, in: segments, isPending: true).isEmpty
+    func isPassed(by bypass: SegmentBypass, in segments: SegmentIndex, isPromotion: Bool) -> Bool {
+        zip(
+            [SegmentBypass.Edit.added, .removed, .excluded],
+            [self.joined, self.left, self.excluded]
+        ).contains {
+            // The author of a promotion has named an ID in another environment, and not despite its exclusion.
+            let isPending = !isPromotion || $0 != .excluded
+            return !bypass.passed($0, among: $1.values, in: segments, isPending: isPending).isEmpty
         }
     }
 

@@ -1878,39 +1878,49 @@ package struct SwitchIntent: Hashable, Sendable {
     package var companies: [String]
     /// The rule that turns the flag off for another group; absent if there is none.
     package var exception: Rule?
+    /// With `on`: whether it only ends their exceptions, so that they get what others get.
+    package var removesException: Bool
 
-    package init(isOn: Bool, users: [String] = [], companies: [String] = [], exception: Rule? = nil)
-    {
+    package init(
+        isOn: Bool,
+        users: [String] = [],
+        companies: [String] = [],
+        exception: Rule? = nil,
+        removesException: Bool = false
+    ) {
         self.isOn = isOn
         self.users = users
         self.companies = companies
         self.exception = exception
+        self.removesException = removesException
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
     package static func == (lhs: Self, rhs: Self) -> Bool {
         lhs.isOn == rhs.isOn && lhs.users.isSame(as: rhs.users)
             && lhs.companies.isSame(as: rhs.companies) && lhs.exception == rhs.exception
+            && lhs.removesException == rhs.removesException
     }
 }
 
 extension SwitchIntent: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 4 + self.users.packedBytesMax + self.companies.packedBytesMax
+        fieldBytesMax * 5 + self.users.packedBytesMax + self.companies.packedBytesMax
             + self.exception.packedBytesMax
     }
 }
 
 extension SwitchIntent: Documented {
-    private static let names = ["on", "users", "companies", "exception"]
+    private static let names = ["on", "users", "companies", "exception", "remove_exception"]
 
-    /// An object of `on`, `users`, `companies`, `exception`.
+    /// An object of `on`, `users`, `companies`, `exception`, `remove_exception`.
     package var document: Value {
         .document([
             "on": .bool(self.isOn), "users": .texts(self.users),
             "companies": .texts(self.companies),
             "exception": self.exception.map(\.document) ?? .null,
+            "remove_exception": .ifTrue(self.removesException),
         ])
     }
 
@@ -1925,7 +1935,8 @@ extension SwitchIntent: Documented {
             isOn: try reader.bool("on"),
             users: try reader.texts("users"),
             companies: try reader.texts("companies"),
-            exception: try reader.itemIfAny("exception")
+            exception: try reader.itemIfAny("exception"),
+            removesException: try reader.bool("remove_exception", default: false)
         )
     }
 }

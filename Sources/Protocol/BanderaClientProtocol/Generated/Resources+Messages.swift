@@ -96,6 +96,7 @@ extension SwitchIntent: WireStruct {
         message.n_companies = self.companies.count
         message.companies = arena.strings(self.companies)
         message.exception = self.exception?.build(in: arena)
+        message.remove_exception = self.removesException ? 1 : 0
     }
 
     package init(_ message: UnsafePointer<Bandera__Flags__V1__SwitchIntent>) throws(WireError) {
@@ -104,7 +105,8 @@ extension SwitchIntent: WireStruct {
             isOn: raw.on != 0,
             users: try readIdentifiers(raw.n_users, raw.users, max: 16384, "users"),
             companies: try readIdentifiers(raw.n_companies, raw.companies, max: 16384, "companies"),
-            exception: try readMessageIfAny(raw.exception)
+            exception: try readMessageIfAny(raw.exception),
+            removesException: raw.remove_exception != 0
         )
     }
 }

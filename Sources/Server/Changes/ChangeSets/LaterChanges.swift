@@ -85,7 +85,7 @@ struct LaterChanges {
             mine: mine,
             theirs: self.present,
             base: base,
-            addsGroups: self.change.isSwitch
+            addsGroups: self.change.source == ChangeSet.switchSource
         )
         try self.change.checkUnchanged(merge.conflicts.inOrder.map(\.rawValue))
         try self.checkShares(of: self.present.with(merge.merged), undoing: self.present.with(mine))

@@ -16,8 +16,8 @@ struct PastChange {
     private(set) var after: Members?
     /// The revisions of its first and its last change.
     private(set) var revisions: ClosedRange<Revision>
-    /// Whether `flag on` or `flag off` has made it.
-    private(set) var isSwitch = false
+    /// As in its `ChangeSet`; empty for a single write.
+    private(set) var source = ""
 
     private mutating func append(_ later: PastChange) {
         self.revisions = self.revisions.lowerBound...later.revisions.upperBound
@@ -94,7 +94,7 @@ struct PastChange {
             let page = try Status.reading { () throws(LedgerError) in try ledger.audit(selection) }
             for row in page.rows {
                 guard var change = try PastChange(row.link) else { continue }
-                change.isSwitch = set?.source == ChangeSet.switchSource
+                change.source = set?.source ?? ""
                 if let position = positions[change.object] {
                     changes[position].append(change)
                 } else {

@@ -4,6 +4,7 @@ internal import Declarative
 internal import FlagStore
 internal import Flags
 internal import Ledger
+internal import Merging
 internal import Service
 
 /// A commit writes nothing for an element that a person has removed or blocked already. It stays so if that person undoes their change.
@@ -79,6 +80,44 @@ extension Undoing {
         result.included += present.included.filter { adopted.contains(.string($0)) }
         self.warnings.append(.staysBlocked(names, change.object.phrase, sent.source))
         return result
+    }
+
+    /// Refuses to end an "off" of a person that the files of the flag's source have taken over since.
+    mutating func checkAdoptedStops(
+        of present: Flag,
+        lackingIn wanted: Flag,
+        _ change: PastChange
+    ) throws(Status) {
+        guard let sent = self.sent(after: change) else { return }
+        let stops = [present, wanted].map {
+            Set(FlagRanking($0).rows.filter(\.isStop).flatMap(\.elements))
+        }
+        guard
+            stops[0].subtracting(stops[1]).contains(where: sent.contains)
+                || sent.isDisabled && wanted.enabled && !present.enabled
+        else { return }
+        throw change.refusal(.undoAdoptedOff, sent.source)
+    }
+
+    /// The same for the exclusions of a segment.
+    mutating func checkAdoptedStops(
+        of present: SegmentDefinition,
+        lackingIn wanted: SegmentDefinition,
+        _ change: PastChange
+    ) throws(Status) {
+        let ended = IDSet(present.excluded).values.subtracting(IDSet(wanted.excluded).values)
+        guard !ended.isEmpty, let sent = self.sent(after: change),
+            ended.contains(where: { sent.contains($0, in: ObjectFields.excluded) })
+        else { return }
+        throw change.refusal(.undoAdoptedOff, sent.source)
+    }
+
+    /// The elements of files that are newer than the change of a person.
+    private mutating func sent(after change: PastChange) -> SentElements? {
+        guard change.source != ChangeSet.fileSource else { return nil }
+        return self.sent(for: change).flatMap {
+            $0.revision > change.revisions.upperBound ? $0 : nil
+        }
     }
 
     private mutating func sent(for change: PastChange) -> SentElements? {

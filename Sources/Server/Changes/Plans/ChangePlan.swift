@@ -1,11 +1,9 @@
 package import Advice
 package import BanderaClientProtocol
-internal import BanderaReleases
 internal import BanderaWire
 internal import Declarative
 package import FlagStore
 package import Flags
-internal import Merging
 internal import Service
 
 /// The consequences of changes: their differences, effects on users, warnings, and required rights and approvals.
@@ -218,7 +216,7 @@ extension ChangePlan {
         )
         self.warn(self.effects.numberWarnings(since: before))
         if self.source == FilePlan.source { self.checkNewStops(leaving: after) }
-        self.checkAudiences(leaving: after)
+        self.checkNamedIDs(leaving: after)
         if asked.count == 1 { self.checkRestore(asked[0].command) }
         self.checkWaitingChanges(
             against: self.patch.isEmpty ? asked : self.patch,
@@ -227,37 +225,6 @@ extension ChangePlan {
             in: context
         )
         self.effects = []
-    }
-
-    /// Warns of the IDs that files turn off behind an override, which the files need not have.
-    private mutating func checkNewStops(leaving store: FlagStore) {
-        for case .flag(let row) in self.effects
-        where row.before?.targeting.targets != row.after.targeting.targets {
-            guard let old = row.before, let new = store.flag(row.environment, old.key)?.flag,
-                !new.targeting.overrides.isEmpty
-            else { continue }
-            let (rows, known) = (new.recipientRows, Set(old.recipientRows.flatMap(\.singles)))
-            let stops = rows.filter { $0.isException }.compactMap { $0.without(known.contains) }
-            let ahead = rows.passing(stops).flatMap(\.singles).filter(known.contains)
-            guard !ahead.isEmpty else { continue }
-            self.warn([.passesNewStop(new.key, stops.phrase { $1 }, ahead.phrase { $1 })])
-        }
-    }
-
-    /// Warns of the companies that leave the audience of a flag, and keep it by name.
-    private mutating func checkAudiences(leaving store: FlagStore) {
-        guard self.source != ChangeSet.switchSource else { return }
-        for case .flag(let row) in self.effects {
-            guard let old = row.before?.rolloutAudience.companies, !old.isEmpty,
-                let flag = store.flag(row.environment, row.after.key)?.flag, flag.isServing,
-                case let new = flag.rolloutAudience.companies, !new.isEmpty, new != old
-            else { continue }
-            let named = FlagRanking(flag).rows.filter { $0.level == .company && $0.share > .none }
-            let ids = Set(old).subtracting(new).intersection(named.flatMap(\.ids))
-            if let names = Set(ids.map(Value.string)).names {
-                self.warn([.namedCompaniesStay(flag.key, names)])
-            }
-        }
     }
 
     /// Warns of the waiting changes that these stop or build on.
@@ -368,16 +335,6 @@ extension ChangePlan {
             providers: context.providers,
             now: context.now
         )
-    }
-
-    /// Warns of the fields in which a restored flag differs from the revision that was asked for.
-    private mutating func checkRestore(_ command: Command) {
-        guard case .restoreFlag(let environment, let key, let wanted, let revision) = command,
-            let flag = self.after.flag(environment, key)?.flag
-        else { return }
-        let missed = flag.definition.changes(since: wanted).inOrder.map(\.rawValue)
-        guard !missed.isEmpty else { return }
-        self.warn([.notRestored(key, revision, Phrase.fieldNames(missed.joined(separator: ", ")))])
     }
 
     private mutating func checkSpelling(of parts: [ChangePart], in context: PlanningContext) {

@@ -106,7 +106,7 @@ struct ListWarnings {
         let sets = self.store.changeSets(changing: object, of: self.place.organization)
         guard
             let set = sets.first(where: {
-                $0.intent?.isOn == true && $0.intent?.companies.isEmpty == false
+                $0.intent?.addsUsers == true && $0.intent?.companies.isEmpty == false
             }),
             let result = set.intent.flatMap(flag.switched),
             let ids = SegmentReach(of: result, in: self.segments).others(passing: key).subtracting(

@@ -30,19 +30,7 @@ extension FlagSwitch {
         let condition = self.group.condition
         var flag = present
         if let field = condition.listedField {
-            let targeted =
-                present.targeting.targets
-                + present.targeting.rules.filter { $0.movedFrom == .targets }.compactMap(
-                    \.movedList
-                )
-            let stopped = Set(
-                targeted.filter { $0.field == field && !present.isOn($0.variation) }.flatMap(
-                    \.values
-                )
-            )
-            flag.unlist(condition[0].texts.filter(stopped.contains), of: field) {
-                !present.isOn($0)
-            }
+            flag = present.withoutStoppingTargets(for: condition[0].texts, of: field)
         }
         var groups = FlagGroups(flag)
         let rules = groups.ownRules

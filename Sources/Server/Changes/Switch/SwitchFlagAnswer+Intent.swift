@@ -11,19 +11,24 @@ extension SwitchFlagRequest {
     /// A waiting set needs it to run without the schedules before it, and an applied "off" to outlast an undo.
     func intent(of switches: [FlagSwitch], from flag: Flag, to wanted: Flag) -> SwitchIntent? {
         let waits = self.terms.isProposal || !self.terms.at.isEmpty
-        let canStart = waits && flag.canTakeUsers && (wanted != flag || !self.terms.at.isEmpty)
+        let isScheduled = !self.terms.at.isEmpty
+        var intent = SwitchIntent(
+            isOn: self.isOn || self.removesException,
+            removesException: self.removesException
+        )
         // A proposal for the whole flag is outdated by the same decision of somebody else.
-        let canStop = !switches.isEmpty || !self.terms.isProposal || !self.terms.at.isEmpty
-        guard !self.isExclusive, !self.removesException,
-            self.isOn ? canStart && !switches.isEmpty : canStop
-        else { return nil }
-        var intent = SwitchIntent(isOn: self.isOn)
+        let isKept =
+            intent.isOn
+            ? !switches.isEmpty && (isScheduled || waits && wanted != flag)
+                && (self.removesException || flag.canTakeUsers)
+            : !switches.isEmpty || isScheduled || !waits
+        guard isKept, !self.isExclusive else { return nil }
         for one in switches {
             let condition = one.group.condition
             switch one.listedLevel {
             case .user where intent.users.isEmpty: intent.users = condition[0].texts
             case .company: intent.companies = condition[0].texts
-            case nil where !self.isOn: intent.exception = one.exception(of: flag)
+            case nil where !intent.isOn: intent.exception = one.exception(of: flag)
             default: return nil
             }
         }

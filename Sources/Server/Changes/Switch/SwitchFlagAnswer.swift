@@ -111,60 +111,14 @@ extension SwitchFlagRequest: ChangeSetRequest {
             isExclusive: self.isExclusive,
             isLater: self.terms.isLater
         )
-        if self.isOn, flag.isServing, !self.isExclusive {
-            draft.warnings += wording.warnings(
-                about: switches,
-                results,
-                leaving: wanted,
-                isScheduled: !self.terms.at.isEmpty
-            )
-        }
-        draft.warnings += wording.warnings(aboutLimitsOf: switches, results, in: wanted)
-        if self.isOn, !self.isExclusive {
-            draft.warnings += wording.warnings(aboutNamedStopsOf: switches, results, in: wanted)
-        }
-        if self.isOn { draft.warnings += wording.warnings(aboutExceptionsLostIn: wanted) }
-        if self.isOn, flag.isServing, !self.isExclusive {
-            draft.warnings += wording.warnings(aboutPinning: switches)
-        }
-        if isAlone { draft.warnings += wording.warnings(aboutGroupsLostIn: wanted) }
-        if !self.isOn, self.namesUsers {
-            draft.warnings += wording.warnings(aboutRowsLostIn: wanted)
-            draft.warnings += wording.warnings(aboutPilotsOf: switches, in: wanted)
-            draft.warnings += wording.warnings(aboutEarlierStopsOf: switches, in: wanted)
-        }
-        if !self.isOn, self.terms.at.isEmpty {
-            draft.reminders = wording.warnings(aboutRepeated: switches, in: present.store)
-            if switches.isEmpty {
-                draft.reminders.merge(wording.warnings(aboutRolloutsIn: present.store)) { own, _ in
-                    own
-                }
-            }
-        }
-        if self.isOn, self.terms.at.isEmpty {
-            draft.reminders = present.store.reversals(
-                of: wanted,
-                in: place,
-                among: switches.flatMap(\.conditions)
-            ) {
-                present.scheduledTime($0, of: self.organization)
-            }
-        }
-        if self.isOn {
-            draft.warnings += try present.warnings(
-                aboutNaming: switches,
-                in: wanted,
-                of: place,
-                self.terms
-            )
-        }
-        if let id = self.users.first(where: { $0.contains(" ") || $0.contains(";") }) {
-            draft.warnings.append(.isOneUser(TextRules.quoted(id)))
-        }
-        // SDKs before 0.3 cannot evaluate a lenient clause, so a released condition must stay strict.
-        draft.warnings += switches.flatMap(\.group.condition).filter {
-            $0.comparison.comparesVersions && !$0.isLenient
-        }.map { .needsWholeVersions($0.formula) }
+        draft.warnings += try self.warnings(
+            about: switches,
+            results,
+            leaving: wanted,
+            wording,
+            present
+        )
+        draft.reminders = self.reminders(about: switches, leaving: wanted, wording, present)
         return draft
     }
 

@@ -161,7 +161,7 @@ extension Phrase {
         es:
             "el conjunto de cambios {0} encenderá el flag {1} para {2}, también donde coincide el segmento {3}"
     )
-    static let namedCompaniesStay = Phrase(
+    static let targetsStay = Phrase(
         en: "flag {0} stays on for {1}, because it also names them in a target",
         es: "el flag {0} sigue encendido para {1}, porque también los nombra en un destinatario"
     )

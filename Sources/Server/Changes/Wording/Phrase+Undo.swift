@@ -52,6 +52,12 @@ extension Phrase {
         es:
             "el conjunto de cambios {0} editó {1} después, y encontró más de {2} ID como los quería: esto puede revertirlo para ellos, así que repite esa edición"
     )
+    static let undoAdoptedOff = Phrase(
+        en:
+            "the files of the source {1} have this \"off\" of {0} too; to end it, take it out of those files",
+        es:
+            "los archivos de la fuente {1} también tienen este apagado de {0}; para terminarlo, quítalo de esos archivos"
+    )
     static let editedAgain = Phrase(
         en: "this leaves out {0}, which somebody has edited again in {1} since",
         es: "esto omite a {0}, que alguien volvió a editar después en {1}"

@@ -7,13 +7,15 @@ package struct SentElements: Sendable {
     package let source: String
     /// `false` if an earlier release has recorded a list, whose elements are then missing.
     package let isComplete: Bool
+    /// The revision at which files have last changed one of them, if it was read from the state.
+    package let revision: Revision
     private let record: SourceRecord
     /// The key and the content of each element, by the name of its list.
     private var lists: [String: Set<String>] = [:]
 
-    init(_ record: SourceRecord, of kind: ChangedObject.Kind) {
+    init(_ record: SourceRecord, of kind: ChangedObject.Kind, at revision: Revision = .zero) {
         let names = ObjectFields.listNames(of: kind)
-        (self.source, self.record) = (record.source, record)
+        (self.source, self.record, self.revision) = (record.source, record, revision)
         self.isComplete = names.allSatisfy { record.list(hashed: record.hashes[$0]) != nil }
         for name in names {
             self.lists[name] = Set(
@@ -27,6 +29,11 @@ package struct SentElements: Sendable {
         [nil, ListDigest.hash(Value.number(0).json)].contains(
             self.record.hashes[Flag.Field.rollout.rawValue]
         )
+    }
+
+    /// Whether they have a flag that is disabled.
+    package var isDisabled: Bool {
+        self.record.hashes[Flag.Field.enabled.rawValue] == ListDigest.hash(Value.bool(false).json)
     }
 
     /// Whether they have an item of a list.

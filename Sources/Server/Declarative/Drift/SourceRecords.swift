@@ -30,10 +30,15 @@ package struct SourceRecords: Sendable {
 
     /// The elements that its source has sent for an object; `nil` if it has no source.
     package func elements(of object: ChangedObject) -> SentElements? {
-        self.record(in: self.resources[SourceRecord.name(of: object)] ?? []).map {
+        let resources = self.resources[SourceRecord.name(of: object)] ?? []
+        return self.record(in: resources).map {
             var record = $0
             record.sets = record.sets.filter { self.unapplied.contains($0.value) }
-            return SentElements(record, of: object.kind)
+            return SentElements(
+                record,
+                of: object.kind,
+                at: resources.map(\.revision).max() ?? .zero
+            )
         }
     }
 }

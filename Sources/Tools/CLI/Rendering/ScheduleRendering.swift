@@ -98,6 +98,9 @@ struct ScheduleRendering {
             let whom =
                 lists.map { "\($0) \($1.shortList { $0 })" }
                 + (intent.exception.map { [$0.clauses.text] } ?? [])
+            if intent.removesException {
+                return "end the exception of \(key) for \(whom.joined(separator: "; "))"
+            }
             return
                 "turn \(key) \(intent.isOn ? "on" : "off") for \(whom.isEmpty ? "everybody" : whom.joined(separator: "; "))"
         }

@@ -444,7 +444,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__resource_change__descriptor
   (ProtobufCMessageInit) bandera__flags__v1__resource_change__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor bandera__flags__v1__switch_intent__field_descriptors[4] =
+static const ProtobufCFieldDescriptor bandera__flags__v1__switch_intent__field_descriptors[5] =
 {
   {
     "on",
@@ -494,17 +494,30 @@ static const ProtobufCFieldDescriptor bandera__flags__v1__switch_intent__field_d
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "remove_exception",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Bandera__Flags__V1__SwitchIntent, remove_exception),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned bandera__flags__v1__switch_intent__field_indices_by_name[] = {
   2,   /* field[2] = companies */
   3,   /* field[3] = exception */
   0,   /* field[0] = on */
+  4,   /* field[4] = remove_exception */
   1,   /* field[1] = users */
 };
 static const ProtobufCIntRange bandera__flags__v1__switch_intent__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor bandera__flags__v1__switch_intent__descriptor =
 {
@@ -514,7 +527,7 @@ const ProtobufCMessageDescriptor bandera__flags__v1__switch_intent__descriptor =
   "Bandera__Flags__V1__SwitchIntent",
   "bandera.flags.v1",
   sizeof(Bandera__Flags__V1__SwitchIntent),
-  4,
+  5,
   bandera__flags__v1__switch_intent__field_descriptors,
   bandera__flags__v1__switch_intent__field_indices_by_name,
   1,  bandera__flags__v1__switch_intent__number_ranges,

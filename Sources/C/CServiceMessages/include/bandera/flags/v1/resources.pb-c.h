@@ -144,10 +144,14 @@ struct  Bandera__Flags__V1__SwitchIntent
    * The rule that turns the flag off for another group; absent if there is none.
    */
   Bandera__Flags__V1__Rule *exception;
+  /*
+   * With `on`: whether it only ends their exceptions, so that they get what others get.
+   */
+  protobuf_c_boolean remove_exception;
 };
 #define BANDERA__FLAGS__V1__SWITCH_INTENT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&bandera__flags__v1__switch_intent__descriptor) \
-    , 0, 0,NULL, 0,NULL, NULL }
+    , 0, 0,NULL, 0,NULL, NULL, 0 }
 
 
 /* Bandera__Flags__V1__Resource methods */

@@ -1,0 +1,64 @@
+internal import Advice
+internal import BanderaReleases
+internal import FlagStore
+internal import Flags
+internal import Merging
+
+/// The warnings about flags that serve something else than the differences suggest.
+extension ChangePlan {
+    /// Warns of the IDs that files turn off behind an override, which the files need not have.
+    mutating func checkNewStops(leaving store: FlagStore) {
+        for case .flag(let row) in self.effects
+        where row.before?.targeting.targets != row.after.targeting.targets {
+            guard let old = row.before, let new = store.flag(row.environment, old.key)?.flag,
+                !new.targeting.overrides.isEmpty
+            else { continue }
+            let (rows, known) = (new.recipientRows, Set(old.recipientRows.flatMap(\.singles)))
+            let stops = rows.filter { $0.isException }.compactMap { $0.without(known.contains) }
+            let ahead = rows.passing(stops).flatMap(\.singles).filter(known.contains)
+            guard !ahead.isEmpty else { continue }
+            self.warn([.passesNewStop(new.key, stops.phrase { $1 }, ahead.phrase { $1 })])
+        }
+    }
+
+    /// Warns of the IDs that leave the audience of a flag or join a rule that is off, and keep the flag by name.
+    mutating func checkNamedIDs(leaving store: FlagStore) {
+        guard self.source != ChangeSet.switchSource else { return }
+        for case .flag(let row) in self.effects {
+            guard let before = row.before,
+                before.audience != row.after.audience
+                    || before.targeting.rules != row.after.targeting.rules,
+                let flag = store.flag(row.environment, row.after.key)?.flag, flag.isServing
+            else { continue }
+            let (rows, known) = (FlagRanking(flag).rows, FlagRanking(before).rows.filter(\.isStop))
+            let named = { (field: String, end: Int) in
+                rows[..<end].filter { $0.list?.field == field && $0.share > .none }.flatMap(\.ids)
+            }
+            let companies = flag.rolloutAudience.companies
+            var ids = Set(companies.isEmpty ? [] : before.rolloutAudience.companies).subtracting(
+                companies
+            )
+            .intersection(named(OverrideLevel.company.attribute, rows.endIndex))
+            for (index, rule) in rows.enumerated() where rule.isStop && rule.own != nil {
+                guard let field = rule.field, let listed = rule.listed[field] else { continue }
+                ids.formUnion(
+                    listed.intersection(named(field, index)).subtracting(
+                        known.flatMap { $0.listed[field] ?? [] }
+                    )
+                )
+            }
+            guard let names = Set(ids.map(Value.string)).names else { continue }
+            self.warn([.targetsStay(flag.key, names)])
+        }
+    }
+
+    /// Warns of the fields in which a restored flag differs from the revision that was asked for.
+    mutating func checkRestore(_ command: Command) {
+        guard case .restoreFlag(let environment, let key, let wanted, let revision) = command,
+            let flag = self.after.flag(environment, key)?.flag
+        else { return }
+        let missed = flag.definition.changes(since: wanted).inOrder.map(\.rawValue)
+        guard !missed.isEmpty else { return }
+        self.warn([.notRestored(key, revision, Phrase.fieldNames(missed.joined(separator: ", ")))])
+    }
+}
