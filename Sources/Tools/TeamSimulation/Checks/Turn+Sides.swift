@@ -133,6 +133,16 @@ extension Turn {
         guard self.advanced.isEmpty, let old = self.before.flag(id), let new = self.after.flag(id),
             let view = self.after.store.view(of: id.environment)
         else { return }
+        guard body["remove_exception"] != true else {
+            let ids = (body["users"].items + body["companies"].items).map(\.text)
+            return self.expect(
+                self.moves(of: id).allSatisfy {
+                    ids.contains($0.user.targetingKey) || ids.contains($0.user.company)
+                },
+                .switchLaws,
+                "the end of an exception for \(ids) changed \(id) for others"
+            )
+        }
         var request = SwitchFlagRequest(
             organization: FlagID.organization,
             environment: id.name,

@@ -37,7 +37,7 @@ extension Turn {
     /// A scheduled switch for some IDs changes nobody else, and an "off" needs no other schedule.
     private func checkTimedAccess() {
         for (id, request) in self.journal.waiting
-        where request.call.switchedIDs != nil && request.call.body["on"] == false {
+        where request.call.switchedIDs != nil && request.call.isStop {
             self.expect(
                 self.after.changeSet(id)?.conflict?.kind != ChangeSet.kind,
                 .schedule,
@@ -115,6 +115,9 @@ extension Turn {
 }
 
 extension Call {
+    /// Whether it turns a flag off for somebody, if it is a switch.
+    var isStop: Bool { self.body["on"] == false && self.body["remove_exception"] != true }
+
     /// The users and companies of a switch that asks for nothing else.
     fileprivate var switchedIDs: Set<String>? {
         let ids = (self.body["users"].items + self.body["companies"].items).map(\.text)

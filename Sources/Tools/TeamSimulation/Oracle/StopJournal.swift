@@ -57,7 +57,7 @@ struct StopJournal {
     private static func means(of call: Call, against user: EvaluationContext) -> [Stop.Means] {
         let names = [user.targetingKey, user.company]
         switch (call.operation, call.flag, call.segment) {
-        case (.switchFlag, let id?, _) where call.body["on"] == false:
+        case (.switchFlag, let id?, _) where call.isStop:
             let named = (call.body["users"].items + call.body["companies"].items).map(\.text)
             return named.filter(names.contains).map { .exception(id, $0) }
         case (.setOverride, let id?, _) where names.contains(call.body["subject"].text):

@@ -89,11 +89,15 @@ extension Team {
             let whom: Value =
                 self.chance(70)
                 ? ["companies": [self.pick(["bank", "shop", "farm"])]] : ["users": self.users()]
+            let side: Value = self.pick([
+                ["on": true], ["on": true], ["on": false], ["on": false],
+                ["on": false, "remove_exception": true],
+            ])
             let call = Call(
                 .switchFlag,
                 "POST",
                 "\(id.path)/switch",
-                whom.setting("on", to: .bool(self.chance(50))),
+                .object(of: whom.fields.merging(side.fields) { $1 }),
                 flag: id
             )
             return isGuarded ? call.adding("proposal") : call
