@@ -71,6 +71,12 @@ struct ScheduleTrial {
         let lowered = self.other.listedUsers(in: base, as: true, among: crowd).intersection(
             repeated
         )
+        // Switches of one ID run in the order of their times, so the end of a pause can be scheduled first.
+        let resumed = expected.intersection(
+            self.scheduled.filter { self.isOtherScheduled && $0.request.isOn }.flatMap {
+                $0.users(alsoNamedBy: self.other, among: crowd)
+            }
+        )
         let gained = own.union(given).subtracting(had)
         let least = own.intersection(given).union(gained).intersection(expected)
             .subtracting(stopped.union(behind).union(lowered.subtracting(gained)))
@@ -90,7 +96,7 @@ struct ScheduleTrial {
             ? last.flag.map(crowd.holders) : nil
         let most = expected.union(isEdit ? own.intersection(given) : given).union(named)
             .union(added?.intersection(given) ?? [])
-            .subtracting(unlisted)
+            .subtracting(unlisted).union(resumed)
         let laws = SwitchLaws(from: base, to: merged, among: crowd)
         let fault =
             laws.naming(least.subtracting(has), "an edit is lost for")
@@ -115,6 +121,16 @@ extension SwitchCommand {
             lists.flatMap { list in
                 let named = self.ids(of: list.level?.rawValue ?? "").filter(list.values.contains)
                 return named.isEmpty ? [] : crowd.members(list.attribute, in: named)
+            }
+        )
+    }
+
+    /// The users of the IDs that both it and another command name.
+    fileprivate func users(alsoNamedBy other: SwitchCommand, among crowd: Crowd) -> Set<Int> {
+        Set(
+            [("user", ""), ("company", "company")].flatMap { level, attribute in
+                let both = self.ids(of: level).filter(other.ids(of: level).contains)
+                return both.isEmpty ? [] : crowd.members(attribute, in: both)
             }
         )
     }

@@ -113,7 +113,7 @@ struct WaitingMerge: Sendable {
         return self.edits[changes[0].object]
     }
 
-    /// The parts for a flag after its changes; `nil` if they conflict. The set loses an intent that would pass a new stop.
+    /// The parts for a flag after its changes, or `nil` if they conflict; the set loses an intent that would pass a new stop.
     private mutating func flagParts(
         _ parts: [ChangePart],
         of set: inout ChangeSet,

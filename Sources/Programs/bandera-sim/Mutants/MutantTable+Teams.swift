@@ -16,7 +16,7 @@ extension MutantTable {
             "silentRestore",
             "A restore does not name what it left out.",
             .init(
-                "Changes/ChangePlan.swift",
+                "Changes/ChangePlan+Flags.swift",
                 "guard !missed.isEmpty else { return }",
                 "guard !missed.isEmpty, !Mutation.is(.silentRestore) else { return }"
             )
@@ -151,7 +151,7 @@ extension MutantTable {
             "undoKeepsRollout",
             "An undo leaves the percentage as it is.",
             .init(
-                "Changes/Undoing.swift",
+                "Changes/Undoing+Flags.swift",
                 "try since.checkStops(lackingIn: wanted)",
                 "if Mutation.is(.undoKeepsRollout) { wanted.rollout = current.rollout }; try since.checkStops(lackingIn: wanted)"
             )
