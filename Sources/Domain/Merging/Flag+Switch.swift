@@ -124,6 +124,14 @@ extension SwitchIntent {
             + (self.exception?.clauses.reduce(0) { $0 + $1.values.count } ?? 0)
     }
 
+    /// The request without some IDs.
+    package func without(users: Set<String>, companies: Set<String>) -> SwitchIntent {
+        var rest = self
+        rest.users.removeAll(where: users.contains)
+        rest.companies.removeAll(where: companies.contains)
+        return rest
+    }
+
     /// Whether it turns the flag on, and names users.
     package var addsUsers: Bool { self.isOn && !self.removesException }
 

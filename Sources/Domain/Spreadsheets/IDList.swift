@@ -350,6 +350,14 @@ package struct IDList: Equatable, Sendable {
         if startsWithHeader, !cells.isEmpty { titles = 1 }
         if titles > 0 { self.heading = cells[titles - 1] }
         for row in rows.dropFirst(titles) { try self.add(row.cells[...], of: row) }
+        // One word above numbers, addresses or long codes can be their heading.
+        if titles == 0, cells.count > 3, !self.takesNames,
+            cells[0].allSatisfy({ $0.isLetter || $0 == "_" }),
+            cells.dropFirst().allSatisfy(\.isDatum)
+        {
+            self.doubt =
+                self.doubt ?? SheetProblem(.unlikeID(cells[0].prefix(40)), row: rows[0].number)
+        }
     }
 
     private mutating func add(_ cells: ArraySlice<String>, of row: SheetRow) throws(SheetProblem) {

@@ -58,6 +58,13 @@ package struct SheetSource: Equatable, Sendable {
             if tables == 1 {
                 self.origin.warnings.append(.openSheetLeftOut(TextRules.abridged(open.name)))
             }
+        } else {
+            // A sheet that cannot be read is none that its author has sent.
+            while let other = try? next() {
+                guard hasHeader(other.csv) else { continue }
+                self.origin.warnings.append(.otherSheetLeftOut(TextRules.abridged(other.name)))
+                break
+            }
         }
         self.text = chosen?.csv ?? []
         self.hiddenColumns = chosen?.hiddenColumns ?? []

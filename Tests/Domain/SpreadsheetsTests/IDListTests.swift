@@ -16,6 +16,7 @@ struct IDListTests {
     @Test(arguments: [
         "ana\n3f2b8c1e-9d4a-4b7...": "does not look like", "{1001,1002}": "does not look like",
         "ana\nID\nluis": "does not look like", "Add:\nu1\n\nRemove:\nu3": "does not look like",
+        "testers\n1001\n1002\n1003": "does not look like",
         "User ID,Name\nu1,Ana\n,\nRemoved,\nu9,Eva": "title of another section",
         " who\n-----\n ana\n(5000 rows)": "says 5000 rows",
     ])

@@ -56,6 +56,7 @@ def test_only_the_visible_rows_of_the_open_sheet_count(organization):
     answer = add(organization, saved(book), "pilot").json()
     assert "(sheet 'Pilot', column 'ID': ana, eva)" in answer["summary"]
     assert any("hidden rows were left out: 1" in warning for warning in answer["warnings"])
+    assert any("has such a table too" in warning for warning in answer["warnings"])
     assert included(organization, "pilot") == ["ana", "eva"]
 
 

@@ -72,4 +72,13 @@ struct AdoptedStopTests {
             )
         )
     }
+
+    @Test func anUndoEndsAnOffThatTheFilesHadBefore() throws {
+        try self.commit(enabled: false)
+        try self.admin.run("flag on pay")
+        let id = try self.admin.run("flag off pay")["id"]
+        try self.commit("description: Payments", enabled: false)
+        try self.admin.run("undo \(id) --yes")
+        #expect(try self.gets())
+    }
 }

@@ -73,7 +73,12 @@ extension LaunchTests {
         try self.run("flag on pay --everybody", "flag off pay \(group)")
         let id = try self.admin.run("flag on pay \(group) --propose")["id"]
         let warnings = try self.admin.command("flag off pay \(group) \(option)").error
-        #expect(warnings.contains("bandera proposal reject \(id)"))
+        let overrules = !group.isEmpty && option.isEmpty
+        #expect(
+            warnings.contains(
+                overrules ? "outdates proposal \(id)" : "bandera proposal reject \(id)"
+            )
+        )
     }
 
     @Test func aRepeatedStopNamesASingleProposal() throws {
@@ -90,11 +95,17 @@ extension LaunchTests {
     }
 
     @Test(arguments: ["--at 1h", "--propose"])
-    func aWiderStopNamesTheChangeThatEndsAPartOfIt(later: String) throws {
+    func aWiderStopOverrulesTheChangeThatEndsAPartOfIt(later: String) throws {
         try self.run("flag on pay --everybody", "flag off pay --company a")
         let id = try self.admin.run("flag on pay --company a \(later)")["id"]
         let warnings = try self.admin.command("flag off pay --company a,b").error
-        #expect(warnings.contains("change set \(id) will still end the exception for company a"))
+        #expect(
+            ["this stops change set \(id)", "this outdates proposal \(id)"].contains {
+                warnings.contains($0)
+            }
+        )
+        self.admin.cluster.skip(.seconds(3_601))
+        #expect(try self.served("--company a") == [false])
     }
 
     @Test func aRampOutlastsAStepThatOnlyRaisesIt() throws {

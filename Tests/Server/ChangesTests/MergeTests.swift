@@ -328,11 +328,13 @@ struct MergeTests {
         )
     }
 
-    @Test func anOffThatChangesNothingNamesTheSchedule() throws {
+    @Test func anOffThatChangesNothingStopsTheSchedule() throws {
         try self.run("flag off pay --company a", "flag on pay --company a --at 1h")
         let answer = try self.admin.run("flag off pay --company a")
         #expect(answer["state"] == "unchanged")
-        #expect(answer["warnings"].description.contains("schedule cancel"))
+        #expect(answer["warnings"].description.contains("this stops change set"))
+        self.admin.cluster.skip(.seconds(3_601))
+        #expect(try self.served(["--company a"]) == [false])
     }
 
     @Test func twoRemovalsThatWouldEmptyAnAudienceConflict() throws {

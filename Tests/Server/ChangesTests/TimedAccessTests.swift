@@ -4,7 +4,7 @@ import VirtualCluster
 
 /// The end of somebody's access holds, whatever becomes of the changes around it.
 struct TimedAccessTests {
-    private let admin: User
+    let admin: User
 
     init() throws {
         self.admin = try Acme.start()
@@ -15,7 +15,7 @@ struct TimedAccessTests {
         try self.admin.run("flag off pay --segment block")
     }
 
-    private func gets(_ context: String, after hours: Int = 0) throws -> Bool {
+    func gets(_ context: String, after hours: Int = 0) throws -> Bool {
         if hours > 0 { self.admin.cluster.skip(.seconds(hours * 3_600 + 1)) }
         return try self.admin.run("evaluate pay \(context)")["value"] == true
     }
@@ -79,11 +79,6 @@ struct TimedAccessTests {
         try self.admin.run("flag off pay --company c1,c2 --at 1h")
         try self.admin.run("flag off pay --company c1")
         #expect(try !self.gets("--user u --company c2", after: 1))
-    }
-
-    @Test func aRepeatedBlockNamesTheUserWhoPassesIt() throws {
-        try self.admin.run("flag on pay --user zoe")
-        #expect(try self.admin.command("segment add block zoe").error.contains("stays on for"))
     }
 
     /// A start for c1, a start for c2 and an end for c3, an hour apart.
@@ -230,161 +225,12 @@ struct TimedAccessTests {
         #expect(try self.companies(after: 1) == [false, true, false])
     }
 
-    @Test(
-        arguments: ["flag off pay --user ana", "segment remove beta ana", "segment add block ana"],
-        ["approve", "reject"]
-    )
-    func anEndHoldsUntilItsExtensionIsApproved(end: String, decision: String) throws {
-        let id = try self.admin.run("\(end) --at 1h")["id"]
-        let proposal = try self.admin.addMember("amy").run("schedule move \(id) --at 2h --propose")[
-            "id"
-        ]
-        try self.admin.addMember("bob").run("proposal \(decision) \(proposal)")
-        #expect(try self.gets("--user ana", after: 1) == (decision == "approve"))
-        #expect(try !self.gets("--user ana", after: 1))
-    }
-
-    @Test func aRequestThatChangesNothingNamesTheEnd() throws {
-        let file =
-            "flags: [{key: pay, enabled: true, status: active, rollout_percentage: 0, rules: [], targets: [{variation: 'on', attribute: company, values: [c1]}]}]"
-        try self.admin.command("apply -f -", input: file)
-        let id = try self.admin.run("flag off pay --company c1 --at 1h")["id"]
-        let reminder = "turned off for c1 by change set \(id)"
-        #expect(try self.admin.command("flag on pay --company c1").error.contains(reminder))
-        #expect(
-            try self.admin.command("apply -f - --source git", input: file).error.contains(reminder)
-        )
-        #expect(try !self.admin.command("flag on pay --company c2").error.contains("still"))
-    }
-
-    @Test func filesThatBlockAUserStopTheirStart() throws {
-        let id = try self.admin.run("flag on pay --user eva --at 1h")["id"]
-        let file = "segments: [{key: block, included: [zoe, eva]}]"
-        #expect(
-            try self.admin.command("apply -f - --source git", input: file).error.contains(
-                "stops change set \(id)"
-            )
-        )
-        #expect(try !self.gets("--user eva", after: 1))
-    }
-
-    @Test func anExtensionIsOutdatedOnceTheEndHasCome() throws {
-        let id = try self.admin.run("flag off pay --user ana --at 1h")["id"]
-        let proposal = try self.admin.addMember("amy").run("schedule move \(id) --at 9h --propose")[
-            "id"
-        ]
-        #expect(try !self.gets("--user ana", after: 1))
-        #expect(try self.admin.addMember("bob").outcome("proposal approve \(proposal)").status != 0)
-    }
-
-    @Test func theLastApprovedExtensionHolds() throws {
-        let id = try self.admin.run("flag off pay --user ana --at 1h")["id"]
-        let (amy, bob) = (try self.admin.addMember("amy"), try self.admin.addMember("bob"))
-        let proposals = try [2, 4].map {
-            try amy.run("schedule move \(id) --at \($0)h --propose")["id"]
-        }
-        for proposal in proposals { try bob.run("proposal approve \(proposal)") }
-        #expect(try self.gets("--user ana", after: 3) && !self.gets("--user ana", after: 1))
-    }
-
     @Test(arguments: ["flag off pay", "flag emergency-rollback pay --reason incident"])
     func theEndOfAWholeBetaOutlastsAnIncident(incident: String) throws {
         try self.admin.run("flag off pay --at 1h")
         try self.admin.run(incident)
         try self.admin.run("flag on pay --after-rollback")
         #expect(try self.gets("--user ana") && !self.gets("--user ana", after: 1))
-    }
-
-    @Test func aSwitchNamesTheRemovalThatItOutlasts() throws {
-        let id = try self.admin.run("segment remove beta ana --at 1h")["id"]
-        try self.admin.run("flag off pay --user ana")
-        #expect(
-            try self.admin.command("flag on pay --user ana").error.contains(
-                "set \(id) will take ana"
-            )
-        )
-        try self.admin.run("undo")
-        try self.admin.run("flag remove-exception pay --user ana")
-        #expect(try self.gets("--user ana") && !self.gets("--user ana", after: 1))
-    }
-
-    @Test func aListNamesTheNewMemberWhoHasAnException() throws {
-        try self.admin.run("flag off pay --user eva")
-        #expect(
-            try self.admin.command("segment add beta eva luis").error.contains(
-                #"stays off for "eva","#
-            )
-        )
-    }
-
-    @Test func anUndoNamesALongEndThatFoundNothingToDo() throws {
-        let users = (0...64).map { "u\($0)" }.joined(separator: " ")
-        try self.admin.run("segment add beta \(users)")
-        let end = try self.admin.run("segment remove beta \(users) --at 1h")["id"]
-        let mistake = try self.admin.run("segment add beta wrong --only")["id"]
-        self.admin.cluster.skip(.seconds(3_601))
-        #expect(
-            try self.admin.command("undo \(mistake) --yes").error.contains("set \(end) has edited")
-        )
-    }
-
-    @discardableResult
-    private func commit(companies: String) throws -> String {
-        let file =
-            "flags: [{key: new, enabled: true, status: active, rollout_percentage: 100, target_companies: [\(companies)]}]"
-        return try self.admin.command("apply -f - --source git", input: file).error
-    }
-
-    @Test func aCompanyThatAnIncidentHasNamedDoesNotLeaveInSilence() throws {
-        try self.commit(companies: "c1, c2")
-        try self.admin.run("flag off new --company c2")
-        #expect(
-            try self.admin.command("flag on new --company c2").error.contains(
-                "now names company c2"
-            )
-        )
-        #expect(try self.commit(companies: "c1").contains(#"stays on for "c2""#))
-    }
-
-    @Test func filesThatAddACompanyNameTheEndOfItsTrial() throws {
-        try self.commit(companies: "c1")
-        try self.admin.run("flag on new --company c2")
-        let id = try self.admin.run("flag off new --company c2 --at 1h")["id"]
-        #expect(try self.commit(companies: "c1, c2").contains("set \(id)"))
-    }
-
-    @Test func theWayBackFromARollbackKeepsANarrowerAudience() throws {
-        try self.commit(companies: "c1, c2")
-        try self.admin.run("flag emergency-rollback new --reason incident")
-        try self.commit(companies: "c1")
-        #expect(
-            try self.admin.refusal("flag on new --after-rollback").contains(
-                "new --after-rollback 100%"
-            )
-        )
-        try self.admin.run("flag on new --after-rollback 100%")
-        let served = try ["c1", "c2"].map {
-            try self.admin.run("evaluate new --user u --company \($0)")["value"]
-        }
-        #expect(served == [true, false])
-    }
-
-    @Test func aBlockNamesTheCompanyThatWillPassIt() throws {
-        let file =
-            "flags: [{key: new, enabled: true, status: active, rules: ['stop: segment block -> off']}]"
-        try self.admin.command("apply -f -", input: file)
-        let id = try self.admin.run("flag on new --company c1 --at 1h")["id"]
-        #expect(
-            try self.admin.command("segment add block eva").error.contains(
-                "set \(id) will turn flag new on"
-            )
-        )
-        try self.admin.run("flag off new --segment block")
-        self.admin.cluster.skip(.seconds(3_601))
-        let served = try ["eva", "u"].map {
-            try self.admin.run("evaluate new --user \($0) --company c1")["value"]
-        }
-        #expect(served == [false, true])
     }
 
     @Test(arguments: ["", "--at 1h"]) func aLaunchNamesTheEndOfATrial(at: String) throws {
@@ -397,35 +243,27 @@ struct TimedAccessTests {
         )
     }
 
-    @Test func anEndThatIsOnlyProposedIsNotPromised() throws {
-        let amy = try self.admin.addMember("amy")
-        let start = try amy.run("flag on pay --company c1 --propose")["id"]
-        #expect(
-            try !amy.command("flag off pay --company c1 --at 1h --propose").error.contains("stops")
-        )
-        #expect(
-            try self.admin.addMember("bob").command("proposal approve \(start)").error.contains(
-                "still needs approval"
-            )
-        )
+    @Test(arguments: ["on", "remove-exception"], [false, true])
+    func aRepeatedOffOverrulesAnOlderSchedule(verb: String, isColleague: Bool) throws {
+        try self.admin.run("flag on pay --everybody")
+        try self.admin.run("flag off pay --company c1,c2")
+        try self.admin.run("flag \(verb) pay --company c1,c2 --at 1h")
+        let other = isColleague ? try self.admin.addMember("bob") : self.admin
+        let warning = try other.command("flag off pay --company c1").error
+        #expect(warning.contains("opposite for c1") && !warning.contains("still"))
+        #expect(try self.companies(after: 1) == [false, true, true])
     }
 
-    @Test(arguments: [
-        "segment exclude beta ana", "segment exclude beta ana --at 1h",
-        "flag off pay --user ana --at 1h",
-    ])
-    func aScheduledPromotionEndsNoLaterStop(stop: String) throws {
-        try self.admin.run("environment put acme/qa")
-        for command in ["flag create new", "segment add beta ana", "flag on new --segment beta"] {
-            for place in ["qa", "production"] { try self.admin.run("\(command) -e acme/\(place)") }
-        }
-        try self.admin.run("flag on new --user ana -e acme/qa")
-        let id = try self.admin.run("flag promote new --from acme/qa --to acme/production --at 2h")[
-            "id"
-        ]
-        let warning = try self.admin.command(stop.replacing("pay", with: "new")).error
-        #expect(warning.contains("stops change set \(id)"))
-        self.admin.cluster.skip(.seconds(7_201))
-        #expect(try self.admin.run("evaluate new --user ana")["value"] == false)
+    @Test func aRepeatedOverrideIsADecisionToo() throws {
+        let command = "flag override set pay off --for user=ana"
+        let id = try self.admin.run(command)["revision"]
+        let end = try self.admin.run("flag override remove pay --for user=ana --at 1h")["id"]
+        #expect(
+            try self.admin.addMember("bob").command(command).error.contains(
+                "set \(end) will still end"
+            )
+        )
+        #expect(try self.admin.refusal("undo \(id) --yes").contains("bob"))
+        #expect(try !self.gets("--user ana"))
     }
 }

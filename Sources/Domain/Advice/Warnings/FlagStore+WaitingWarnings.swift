@@ -80,7 +80,10 @@ extension FlagStore {
         for (id, conflict) in consequences.conflicts { conflicts[id] = conflict }
         let merged = Dictionary(consequences.merged.map { ($0.set.id, $0) }) { $1 }
         lazy var abandoned = change.effects.abandonedSegments
-        lazy var edits = RecipientChanges(change.effects)
+        // Earlier levels merge nothing.
+        lazy var edits = RecipientChanges(
+            self.cluster.format >= FormatLevel.fifth ? change.effects : []
+        )
         let source = change.origin.source
         let unmerged =
             change.outlook?.conflicts(in: organization, with: change.effects, from: change.origin)
@@ -92,6 +95,7 @@ extension FlagStore {
             else { return nil }
             let set = stored.set
             var name: Phrase { stored.set.name(show: show) }
+            lazy var shared = set.source.isEmpty ? [] : edits.shared(with: claims)
             if stored.isSegmentPatch, conflicts[id] == nil, let list = stored.parts.first?.object,
                 let flag = abandoned[list]
             {
@@ -108,12 +112,13 @@ extension FlagStore {
                 {
                     return .stopsSchedule(name, conflict.object)
                 }
-                if mine < theirs, let intent = set.intent,
-                    let edit = stored.parts.first.flatMap({ edits.of($0.object) }),
-                    let affected = edit.conditions(of: intent)
+                if mine < theirs, let reminders = shared.first?.reminders(of: set, show: show) {
+                    return reminders.first
+                }
+                if isCarried, set.intent == nil,
+                    shared.contains(where: { $0.addsException(against: stored) })
                 {
-                    return affected.isEmpty
-                        ? nil : set.reminder(for: affected, of: edit.after.key, show: show)
+                    return .exceptionHolds(name)
                 }
                 if stored.isSegmentPatch,
                     source == ChangeSet.listSource || mine >= theirs && !source.isEmpty
@@ -148,21 +153,18 @@ extension FlagStore {
                     let warning = Phrase.leavesOutIDs(name, ids)
                     return change.reminders[id].map { .nextReason(warning, $0) } ?? warning
                 }
-                if merged[id] != nil, let ids = self.ids(takenFrom: stored, by: &edits) {
-                    return .leavesIDsToYou(name, ids)
+                if merged[id] != nil, set.source == ChangeSet.fileSource,
+                    case let ids = Set(shared.flatMap { $0.ids(alsoEditedBy: stored) }),
+                    !ids.isEmpty
+                {
+                    return .leavesIDsToYou(name, ids.sorted().shortList { TextRules.abridged($0) })
                 }
                 if let reminder = change.reminders[id] { return reminder }
-                if self.addsException(change.effects, against: stored) {
+                if shared.contains(where: { $0.addsException(against: stored) }) {
                     return .exceptionHolds(name)
                 }
-                if let intent = set.intent,
-                    let edit = stored.parts.first.flatMap({ edits.of($0.object) })
-                {
-                    if edit.addsException(against: intent) { return .exceptionHolds(name) }
-                    if set.at != nil, let affected = edit.conditions(of: intent) {
-                        return affected.isEmpty
-                            ? nil : set.reminder(for: affected, of: edit.after.key, show: show)
-                    }
+                if let reminders = shared.first?.reminders(of: set, show: show) {
+                    return reminders.first
                 }
                 // Edits of IDs meet only in the IDs of a reminder.
                 guard set.at != nil, set.source.isEmpty || source != ChangeSet.listSource else {
@@ -187,21 +189,6 @@ extension FlagStore {
             let warning = Phrase.onlyOneIsApplied(name, conflict.object)
             return isRepeated ? nil : conflict.namingCause(in: warning)
         }
-    }
-
-    /// The IDs that both a change and waiting files edit, and that the merge leaves as the change has them; `nil` for none.
-    private func ids(takenFrom stored: StoredChangeSet, by edits: inout RecipientChanges) -> String?
-    {
-        guard stored.set.source == ChangeSet.fileSource else { return nil }
-        let ids = Set(stored.parts.map(\.object)).flatMap { object -> [String] in
-            guard let edit = edits.of(object) else { return [] }
-            return edit.ids(
-                among: self.keys(changedBy: stored, in: edit.before, of: object).intersection(
-                    edit.keys
-                )
-            )
-        }
-        return ids.isEmpty ? nil : Set(ids).sorted().shortList { TextRules.abridged($0) }
     }
 
     /// The schedules that end when some sets fail, each with an object that they share.

@@ -1,5 +1,6 @@
 internal import BanderaReleases
 package import Flags
+internal import Merging
 
 /// Where a change comes from, as far as that decides what it means for the sets that wait.
 package struct ChangeOrigin: Sendable {
@@ -10,8 +11,10 @@ package struct ChangeOrigin: Sendable {
     package var isScheduled: Bool
     /// `nil` unless it replaces a schedule with the same changes.
     package var succession: Succession?
-    /// As in `ChangeSet`, for a plan.
+    /// As in `ChangeSet`.
     package var intent: SwitchIntent?
+    /// The flag of that intent.
+    package var flag: ChangedObject?
 
     package init(
         source: String = "",
@@ -35,10 +38,19 @@ package struct ChangeOrigin: Sendable {
                 isScheduled: set.at != nil,
                 succession: set.succession
             )
+            self.intent = set.intent
+            self.flag =
+                zip(set.flags, set.environments).map { ChangedObject(.flag, $0, in: $1) }.first
         }
         for case .proposal(let proposal) in effects where proposal.state == .applied {
             self.isApproved = true
         }
+    }
+
+    /// Whether somebody turns IDs off now, which decides about them even if they are off already.
+    var stopsIDs: Bool {
+        !self.isScheduled && self.succession == nil
+            && self.intent.map { !$0.isOn && !$0.lists.isEmpty } == true
     }
 }
 

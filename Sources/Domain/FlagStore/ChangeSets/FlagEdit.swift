@@ -34,8 +34,10 @@ struct FlagEdit: Sendable {
     /// - Parameter isNoDecision: whether a schedule or an undo has made the change.
     func takeStops(outOf set: inout ChangeSet, unless isNoDecision: Bool) -> Bool {
         guard set.intent?.isOn == true, !isNoDecision else { return true }
-        set.intent?.users.removeAll { self.stops[.user]?.contains($0) == true }
-        set.intent?.companies.removeAll { self.stops[.company]?.contains($0) == true }
+        set.intent = set.intent?.without(
+            users: self.stops[.user] ?? [],
+            companies: self.stops[.company] ?? []
+        )
         return set.intent?.lists.isEmpty == false
     }
 

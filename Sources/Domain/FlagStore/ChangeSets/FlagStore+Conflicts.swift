@@ -55,7 +55,8 @@ extension FlagStore {
         guard let waiting = self.changeSets.claims[organization] else { return ([], []) }
         let merges = self.rules.mergesWaitingChanges
         let changes = effects.alterations(joiningSegments: merges)
-        guard !changes.isEmpty else { return ([], []) }
+        let origin = ChangeOrigin(of: effects, planned: planned)
+        guard !changes.isEmpty || origin.stopsIDs else { return ([], []) }
         let applied = effects.appliedChangeSet
         let segments = changes.filter { $0.key.kind == .segment }.flatMap(\.value).map {
             (change: $0, dependents: self.unguardedUsers(of: $0.object, in: organization))
@@ -65,7 +66,6 @@ extension FlagStore {
         }.map {
             (change: $0, dependents: self.flags(dependingOn: [$0.object], in: organization))
         }
-        let origin = ChangeOrigin(of: effects, planned: planned)
         var lists = ListGuard(by: merges ? changes : [:], in: self)
         var merge = WaitingMerge(in: self)
         var merged: [StoredChangeSet] = []
@@ -75,13 +75,15 @@ extension FlagStore {
         let found = order.sorted(by: <).compactMap {
             _,
             id -> (id: Revision, conflict: ChangeConflict)? in
-            guard let stored = self.changeSets[organization, id],
+            guard let original = self.changeSets[organization, id],
                 let claims = merges ? waiting[id]?.joined : waiting[id]
             else { return nil }
+            guard let stored = original.yielding(to: origin) else {
+                return (id, self.conflict(withStop: applied, of: original))
+            }
             let set = stored.set
             // An end that has come can no longer be moved.
-            if let applied, set.state == .proposed, set.supersedes != .zero,
-                [applied.id, applied.supersedes].contains(set.supersedes),
+            if set.state == .proposed, set.supersedes == applied?.id,
                 let own = stored.parts.first.flatMap({ changes[claims.object(of: $0)] })
             {
                 return (id, own.conflict)
@@ -119,7 +121,7 @@ extension FlagStore {
                     submission.time < set.createdAt
                     && segments.allSatisfy { claims.used.contains($0.change.object) }
                 if origin.isApproved || !isReviewed || wasShown {
-                    if rebased != stored { merged.append(rebased) }
+                    if rebased != original { merged.append(rebased) }
                     // A schedule between the two, with which a switch was planned, can have stopped.
                     guard set.isSwitch, set.intent == nil, !isMerged else { return nil }
                     return self.conflict(of: stored, passingPlanned: shared, merged: merged).map {
@@ -154,7 +156,7 @@ extension FlagStore {
                 conflict.isRollback = true
                 conflicts.append(conflict)
             }
-            if conflicts.isEmpty, rebased != stored { merged.append(rebased) }
+            if conflicts.isEmpty, rebased != original { merged.append(rebased) }
             return conflicts.min { ($0.revision, $0.subject) < ($1.revision, $1.subject) }
                 .map { (id, $0) }
         }

@@ -39,12 +39,35 @@ extension FlagStore {
             ? patch.removed.isEmpty && patch.excluded.isEmpty : patch.added.isEmpty
     }
 
-    /// The schedule that a proposal is to replace, under its last ID; `nil` if it has none.
+    /// The waiting schedule that a proposal is to replace; `nil` if it has none.
     package func superseded(by set: ChangeSet) -> ChangeSet? {
-        guard set.state == .proposed,
-            let old = self.changeSets[set.organization, set.supersedes]?.set
-        else { return nil }
-        return old.state == .cancelled ? self.lastSuccessor(of: old) : old
+        let old = self.changeSets[set.organization, set.supersedes]?.set
+        return set.state == .proposed && old?.isWaiting == true ? old : nil
+    }
+
+    /// Lets the proposals that are to replace a schedule replace its successor.
+    mutating func redirectProposals(from set: ChangeSet, to successor: Revision) -> [Effect] {
+        self.changeSets.unfinished(of: set.organization)
+            .filter {
+                $0.set.state == .proposed && $0.set.supersedes == set.id && $0.set.id != successor
+            }
+            .sorted { $0.set.id < $1.set.id }.flatMap { proposal in
+                var stored = proposal
+                stored.set.supersedes = successor
+                return self.keep(stored)
+            }
+    }
+
+    /// The conflict of a waiting switch with a set that has turned all its IDs off; `nil` stands for one that is only planned.
+    func conflict(withStop stop: ChangeSet?, of stored: StoredChangeSet) -> ChangeConflict {
+        ChangeConflict(
+            kind: ChangedObject.Kind.flag.rawValue,
+            environment: stored.set.environments.first ?? "",
+            subject: stored.set.flags.first ?? "",
+            fields: [Flag.Field.targets.rawValue],
+            actor: stop?.author ?? "",
+            revision: stop?.revision ?? self.nextStamp.revision
+        )
     }
 
     /// The applied switches that have turned a flag off for somebody, or found it so, and that nobody has undone.
@@ -56,6 +79,18 @@ extension FlagStore {
                 && $0.environments == [place.environment]
                 && undone.isDisjoint(with: [$0.id, $0.revision])
         }
+    }
+}
+
+extension StoredChangeSet {
+    /// The set without the IDs that it would turn on, and that a change asks to turn off; `nil` if none is left.
+    func yielding(to origin: ChangeOrigin) -> StoredChangeSet? {
+        guard origin.stopsIDs, let stop = origin.intent, let own = self.set.intent, own.isOn,
+            self.parts.first?.object == origin.flag
+        else { return self }
+        var rest = self
+        rest.set.intent = own.without(users: Set(stop.users), companies: Set(stop.companies))
+        return rest.set.intent?.lists.isEmpty == true ? nil : rest
     }
 }
 

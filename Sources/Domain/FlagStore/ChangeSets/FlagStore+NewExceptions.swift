@@ -1,4 +1,4 @@
-package import BanderaReleases
+internal import BanderaReleases
 package import Flags
 internal import Merging
 
@@ -56,29 +56,11 @@ extension FlagStore {
         }
         return all.sorted { $0.0 < $1.0 }
     }
+}
 
-    /// The conditions whose share a waiting set would change in a version of its flag.
-    package func keys(
-        changedBy stored: StoredChangeSet,
-        in flag: Flag,
-        of object: ChangedObject
-    ) -> Set<Set<Clause.Key>> {
-        let result = flag.stating(stored.parts.filter { $0.object == object }, of: stored.set)
-        return FlagShares(result).keys(differingFrom: FlagShares(flag))
-    }
-
-    /// Whether a change adds an exception that also holds for the users to whom a waiting switch gives the flag.
-    package func addsException(_ effects: [Effect], against stored: StoredChangeSet) -> Bool {
-        guard self.rules.mergesWaitingChanges, stored.set.isSwitch, stored.set.intent == nil else {
-            return false
-        }
-        return effects.compactMap(Alteration.init).contains { change in
-            guard stored.parts.first?.object == change.object, let row = change.row,
-                let before = row.before
-            else { return false }
-            let old = FlagShares(before)
-            return FlagShares(row.after).hasExceptions(beyond: old)
-                && FlagShares(before.stating(Array(stored.parts), of: stored.set)).exceeds(old)
-        }
+extension StoredChangeSet {
+    /// A version of one of its flags after it.
+    package func result(of flag: Flag, _ object: ChangedObject) -> Flag {
+        flag.stating(self.parts.filter { $0.object == object }, of: self.set)
     }
 }

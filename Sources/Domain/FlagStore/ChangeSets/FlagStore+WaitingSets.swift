@@ -26,7 +26,7 @@ extension FlagStore {
         _ stamp: CommandStamp
     ) throws(Refusal) -> [Effect] {
         let set = stored.set
-        guard let old = self.superseded(by: set), old.isWaiting else {
+        guard let old = self.superseded(by: set) else {
             return try self.accept(stored, approvedAs: proposal, stamp)
         }
         var store = self
@@ -191,8 +191,9 @@ extension FlagStore {
         stamp.reason = Phrase.replacedBy(successor).english
         if let set = self.changeSets[organization, id]?.set, set.isWaiting {
             try set.checkMayEnd(stamp)
-            return keepsDependents
-                ? self.close(set, as: .cancelled, stamp) : self.end(set, as: .cancelled, stamp)
+            return self.redirectProposals(from: set, to: successor)
+                + (keepsDependents
+                    ? self.close(set, as: .cancelled, stamp) : self.end(set, as: .cancelled, stamp))
         }
         guard let proposal = self.tenants[organization]?.proposals[id], proposal.state == .open
         else {
@@ -275,8 +276,7 @@ extension [ChangeSet] {
     }
 
     /// For each of those that was a schedule, the last ID of its changes; the newest set must come first.
-    package var movedSchedules: [Revision: Revision] {
-        let successors = self.successors
+    package func movedSchedules(by successors: [Revision: ChangeSet]) -> [Revision: Revision] {
         var last: [Revision: Revision] = [:]
         for set in self where set.at != nil && set.conflict == nil {
             guard let next = successors[set.id], next.at != nil || next.state == .applied else {

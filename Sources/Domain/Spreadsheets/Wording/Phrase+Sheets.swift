@@ -230,6 +230,10 @@ extension Phrase {
         en: "the open sheet '{0}' was left out: it has no column id",
         es: "se omitió la hoja abierta '{0}': no tiene una columna id"
     )
+    static let otherSheetLeftOut = Phrase(
+        en: "sheet '{0}' has such a table too, and was left out: only the open sheet is read",
+        es: "la hoja '{0}' también tiene una tabla así, y se omitió: solo se lee la hoja abierta"
+    )
     static let mergedIntoHidden = Phrase(
         en:
             "its cell in the column '{0}' is merged with a hidden or empty row: unmerge the cells, and fill each",

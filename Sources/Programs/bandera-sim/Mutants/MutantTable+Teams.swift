@@ -8,8 +8,8 @@ extension MutantTable {
             "A dry run makes its change.",
             .init(
                 "Changes/WriteAnswers.swift",
-                "guard !write.isDryRun else { return planned.response }",
-                "if write.isDryRun, Mutation.is(.dryRunCommits) { _ = try await context.commit(WriteRequest(command: write.command), answer: planned.response) }; guard !write.isDryRun else { return planned.response }"
+                "var response = planned.response",
+                "if write.isDryRun, Mutation.is(.dryRunCommits) { _ = try await context.commit(WriteRequest(command: write.command), answer: planned.response) }; var response = planned.response"
             )
         ).found(by: .sideEffect),
         Mutant(

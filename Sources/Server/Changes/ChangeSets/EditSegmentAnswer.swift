@@ -183,7 +183,13 @@ extension EditSegmentRequest: ChangeSetRequest {
                 {
                     ids = patch.added.filter { !named.contains($0) && !changed.contains($0) }
                 }
-                if ids.isEmpty, let warning = context.reminder(of: stored, outlastedBy: made) {
+                if ids.isEmpty,
+                    let warning = context.reminder(
+                        of: stored,
+                        outlastedBy: made,
+                        isScheduled: time != nil
+                    )
+                {
                     warnings[stored.set.id] = warning
                     break
                 }

@@ -47,8 +47,15 @@ extension PlanningContext {
         )
     }
 
-    /// Says that a waiting replacement of a list does not know the IDs that a patch adds; `nil` if there are none.
-    func reminder(of stored: StoredChangeSet, outlastedBy patch: SegmentPatch) -> Phrase? {
+    /// Says that a waiting replacement of a list does not know the IDs that a patch adds, or a later `add` its scheduled exclusions; `nil` if there are none.
+    func reminder(
+        of stored: StoredChangeSet,
+        outlastedBy patch: SegmentPatch,
+        isScheduled: Bool
+    ) -> Phrase? {
+        if isScheduled, !patch.excluded.isEmpty, let id = patch.id(opposing: stored) {
+            return .exclusionOutlastsAdd(stored.set.id, TextRules.abridged(id))
+        }
         guard !patch.added.isEmpty, let first = stored.parts.first?.command.segmentPatch,
             first.isExclusive, first.environment == patch.environment, first.key == patch.key
         else { return nil }

@@ -57,7 +57,18 @@ extension Undoing {
         )
         .definition
         try since.checkStops(lackingIn: wanted)
-        try self.checkAdoptedStops(of: present, lackingIn: present.with(wanted), change)
+        try self.checkAdoptedStops(
+            of: present,
+            lackingIn: present.with(wanted),
+            change,
+            in: environment
+        )
+        try self.checkLaterBlocks(
+            of: present,
+            passedBy: present.with(wanted),
+            change,
+            in: environment
+        )
         try self.checkRepeatedStops(of: present, lackingIn: wanted, change, in: environment)
         if present.isArchived {
             if !later.isArchived, wanted == current { return }
@@ -85,6 +96,33 @@ extension Undoing {
             at: present.revision,
             in: environment
         )
+    }
+
+    /// Refuses to name an ID ahead of a segment in which somebody has blocked or excluded it since.
+    private func checkLaterBlocks(
+        of present: Flag,
+        passedBy wanted: Flag,
+        _ change: PastChange,
+        in environment: EnvironmentID
+    ) throws(Status) {
+        let (store, last) = (self.context.store, change.revisions.upperBound)
+        let index = SegmentIndex { store.segment(environment, $0) }
+        for bypass in SegmentBypass.all(
+            from: SegmentReach(of: present, in: index),
+            to: SegmentReach(of: wanted, in: index)
+        )
+        where !bypass.isDropped && bypass.lead?.hasNewRule != true {
+            let edit: SegmentBypass.Edit = bypass.isStop ? .added : .excluded
+            var search = SegmentStopSearch(
+                in: ChangedObject(.segment, bypass.key, in: environment.environment)
+            ) {
+                $0.revision > last && $0.source != UndoRequest.source
+            }
+            search.add(edit, of: bypass.entries(edit, in: index))
+            try search.read(self.ledger, of: self.organization, at: store.applied)
+            guard let ids = Set(search.found[edit]?.entries ?? []).names else { continue }
+            throw change.refusal(.undoPassesBlock, ids, bypass.key)
+        }
     }
 
     /// Refuses to end an "off" that somebody has asked for again, which no row of the history shows.

@@ -22,16 +22,7 @@ extension Undoing {
         var search = RemovalSearch(
             open: wanted.grants.subtracting(present.grants).filter { !sent.contains($0) }
         )
-        guard !search.open.isEmpty else { return wanted }
-        var members = present.document.fields
-        try self.ledger.visitRows(of: present, in: place) { row in
-            let later = members
-            members.merge(row.before.fields) { $1 }
-            guard row.sourceName == sent.source else { return true }
-            let grants = [members, later].map { (try? Flag(members: $0))?.grants ?? [] }
-            search.take(from: row.before == .null ? [] : grants[0], to: grants[1])
-            return !search.open.isEmpty
-        }
+        try self.run(&search, on: present, in: place, writtenBy: sent.source, elements: \.grants)
         guard !search.found.isEmpty else { return wanted }
         self.warn(of: search.found.map(\.name), change, sent)
         return wanted.without(search.found)
@@ -86,16 +77,29 @@ extension Undoing {
     mutating func checkAdoptedStops(
         of present: Flag,
         lackingIn wanted: Flag,
-        _ change: PastChange
+        _ change: PastChange,
+        in place: EnvironmentID
     ) throws(Status) {
         guard let sent = self.sent(after: change) else { return }
-        let stops = [present, wanted].map {
-            Set(FlagRanking($0).rows.filter(\.isStop).flatMap(\.elements))
+        let stated = FlagRanking(present).rows.flatMap { zip($0.stops, $0.elements) }.filter {
+            sent.contains($1)
         }
-        guard
-            stops[0].subtracting(stops[1]).contains(where: sent.contains)
-                || sent.isDisabled && wanted.enabled && !present.enabled
-        else { return }
+        let overrides = FlagRanking(present).rows.filter { $0.isStop && $0.part == .overrides }
+            .flatMap { row in
+                row.elements.filter(sent.contains).map {
+                    FlagStop.override(row.level ?? .user, subject: $0.name)
+                }
+            }
+        let ended = Set(present.stops.keys).subtracting(wanted.stops.keys)
+        var search = RemovalSearch(
+            open: ended.intersection(
+                stated.map(\.0) + overrides + (sent.isDisabled ? [.disabled] : [])
+            )
+        )
+        let shared = search.open
+        try self.run(&search, on: present, in: place, writtenBy: sent.source) { Set($0.stops.keys) }
+        // What the source has written itself was in its files before somebody ended it and made it again.
+        guard shared != search.found else { return }
         throw change.refusal(.undoAdoptedOff, sent.source)
     }
 
@@ -110,6 +114,26 @@ extension Undoing {
             ended.contains(where: { sent.contains($0, in: ObjectFields.excluded) })
         else { return }
         throw change.refusal(.undoAdoptedOff, sent.source)
+    }
+
+    /// Gives a search the writes of a source to a flag, the newest first.
+    private func run<Element>(
+        _ search: inout RemovalSearch<Element>,
+        on flag: Flag,
+        in place: EnvironmentID,
+        writtenBy source: String,
+        elements: (Flag) -> Set<Element>
+    ) throws(Status) {
+        guard !search.open.isEmpty else { return }
+        var members = flag.document.fields
+        try self.ledger.visitRows(of: flag, in: place) { row in
+            let later = members
+            members.merge(row.before.fields) { $1 }
+            guard row.sourceName == source else { return true }
+            let versions = [members, later].map { (try? Flag(members: $0)).map(elements) ?? [] }
+            search.take(from: row.before == .null ? [] : versions[0], to: versions[1])
+            return !search.open.isEmpty
+        }
     }
 
     /// The elements of files that are newer than the change of a person.

@@ -24,7 +24,10 @@ struct SourceSets: Sendable {
     {
         self.all = context.store.changeSets(of: owner).filter { $0.sourceName == name }
         (self.time, self.caller) = (time, context.caller)
-        (self.replaced, self.moved) = (Set(self.all.successors.keys), self.all.movedSchedules)
+        let successors = self.all.successors
+        (self.replaced, self.moved) = (
+            Set(successors.keys), self.all.movedSchedules(by: successors)
+        )
     }
 
     /// Whether a set was taken over or moved, and so runs under the ID of the one that ended it.

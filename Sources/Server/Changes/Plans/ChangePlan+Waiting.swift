@@ -24,7 +24,7 @@ extension ChangePlan {
     ) {
         let set = stored.set
         let parts = some ?? Array(stored.parts)
-        let superseded = reader.store.superseded(by: set).flatMap { $0.isWaiting ? $0 : nil }
+        let superseded = reader.store.superseded(by: set)
         let store = reader.store.without(set.id, of: set.organization).without(
             superseded?.id ?? set.id,
             of: set.organization

@@ -248,7 +248,7 @@ extension ChangePlan {
             isScheduled: self.at != nil,
             succession: self.succession
         )
-        origin.intent = self.intent
+        (origin.intent, origin.flag) = (self.intent, asked.first?.object)
         // The dry run of a single write has done this.
         if self.isAtomic { next.follow(self.effects, of: organization, from: origin) }
         var intended = IntendedChange(asked, effects: self.effects)

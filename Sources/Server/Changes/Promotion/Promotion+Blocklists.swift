@@ -114,17 +114,11 @@ extension Promotion {
         var search = SegmentStopSearch(in: object) { $0.source != ChangeSet.promotionSource }
         search.add(edit, of: entries)
         for row in earlier.rows(of: object) { search.take(row) }
-        try Status.reading { () throws(LedgerError) in
-            try self.context.ledger?.visitChanges(
-                of: object,
-                in: self.target.organization,
-                at: self.context.store.applied,
-                limit: ChangeLimits.objectHistoryRowsMax
-            ) { row in
-                search.take(row)
-                return search.isOpen
-            }
-        }
+        try search.read(
+            self.context.ledger,
+            of: self.target.organization,
+            at: self.context.store.applied
+        )
         return Set(search.found[edit]?.entries ?? [])
     }
 }

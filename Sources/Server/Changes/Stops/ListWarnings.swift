@@ -63,57 +63,68 @@ struct ListWarnings {
                     .subtracting(self.segments.base.entries(.excluded, of: key))
             )
             let names = self.store.flags(reachedFrom: [.segment(key)], in: self.place)
-            return names.prefix(ChangeImpact.flagsMax).compactMap { name -> Phrase? in
-                guard let reach = self.reach(of: name) else { return nil }
+            return names.prefix(ChangeImpact.flagsMax).flatMap { name -> [Phrase] in
+                guard let reach = self.reach(of: name) else { return [] }
                 if reach.stopping.contains(key) {
-                    if let ids = reach.ids(passing: key, among: joined).names {
-                        return .namedIDsPass(name, ids, key)
-                    }
-                    if !joined.isEmpty, let warning = self.laterPass(of: key, in: name, reach) {
-                        return warning
-                    }
-                    guard isByHand, let others = reach.others(passing: key).names,
-                        !joined.isEmpty
-                    else { return nil }
-                    // An exception for the segment goes ahead of companies, but not of named users.
-                    let isOfUsers =
-                        self.store.segment(self.place, key)?.definition.field
-                        == Flag.targetingKeyName
-                    let warning = Phrase.othersPass(name, others, key)
-                    return isOfUsers ? .putSegmentFirst(warning) : warning
+                    return joined.isEmpty
+                        ? [] : self.passes(of: key, by: joined, in: name, reach, isByHand: isByHand)
                 }
-                guard reach.giving.contains(key) else { return nil }
-                if let ids = reach.ids(exceptedFrom: key, among: joined).names {
-                    return .namedIDsStayOff(name, ids, Phrase.removeException)
+                guard reach.giving.contains(key) else { return [] }
+                let stopped = reach.ids(exceptedFrom: key, among: joined).names.map {
+                    Phrase.namedIDsStayOff(name, $0, Phrase.removeException)
                 }
                 // Files that also change the flag can move an ID out of its list on purpose.
-                guard isByHand || !self.flags.contains(where: { $0.key == name }) else {
-                    return nil
+                let mayMove = !isByHand && self.flags.contains { $0.key == name }
+                let staying = (mayMove ? [] : reach.ids(givenBesides: key, among: left)).names.map {
+                    Phrase.namedIDsStay(name, $0, key)
                 }
-                return reach.ids(givenBesides: key, among: left).names.map {
-                    .namedIDsStay(name, $0, key)
-                }
+                return [stopped, staying].compactMap(\.self)
             }
         }
     }
 
-    /// Names the first waiting switch that will put a company ahead of a blocklist of users.
+    /// The ways in which the new members of a blocklist keep a flag, now or after a waiting switch.
+    private func passes(
+        of key: String,
+        by joined: Set<Value>,
+        in name: FlagKey,
+        _ reach: SegmentReach,
+        isByHand: Bool
+    ) -> [Phrase] {
+        let named = reach.ids(passing: key, among: joined).names.map {
+            Phrase.namedIDsPass(name, $0, key)
+        }
+        let others = (isByHand ? reach.others(passing: key) : []).names.map {
+            Phrase.othersPass(name, $0, key)
+        }
+        // An exception for the segment goes ahead of companies, but not of named users.
+        guard self.store.segment(self.place, key)?.definition.field == Flag.targetingKeyName else {
+            return [named, others].compactMap(\.self)
+        }
+        let companies = [others, self.laterPass(of: key, in: name, reach)].compactMap(\.self)
+        return [named].compactMap(\.self) + companies.map { .putSegmentFirst($0) }
+    }
+
+    /// Names the waiting switches that will put companies ahead of a blocklist.
     private func laterPass(of key: String, in name: FlagKey, _ reach: SegmentReach) -> Phrase? {
-        guard let flag = self.store.flag(self.place, name)?.flag,
-            self.store.segment(self.place, key)?.definition.field == Flag.targetingKeyName
-        else { return nil }
         let object = ChangedObject(.flag, name.rawValue, in: self.place.environment)
-        let sets = self.store.changeSets(changing: object, of: self.place.organization)
-        guard
-            let set = sets.first(where: {
-                $0.intent?.addsUsers == true && $0.intent?.companies.isEmpty == false
-            }),
-            let result = set.intent.flatMap(flag.switched),
-            let ids = SegmentReach(of: result, in: self.segments).others(passing: key).subtracting(
-                reach.others(passing: key)
-            ).names
+        let starts = self.store.changeSets(changing: object, of: self.place.organization).filter {
+            $0.intent?.addsUsers == true
+        }
+        let all = SwitchIntent(
+            isOn: true,
+            companies: Set(starts.flatMap { $0.intent?.companies ?? [] }).sorted()
+        )
+        guard !all.companies.isEmpty,
+            let result = self.store.flag(self.place, name)?.flag.switched(by: all)
         else { return nil }
-        return .putSegmentFirst(Phrase.othersWillPass(set.id, name, ids, key))
+        let ids = SegmentReach(of: result, in: self.segments).others(passing: key).subtracting(
+            reach.others(passing: key)
+        )
+        let sets = starts.filter {
+            $0.intent?.companies.contains { ids.contains(.string($0)) } == true
+        }
+        return ids.names.map { .othersWillPass(sets.shortList(\.id.description), name, $0, key) }
     }
 
     /// The blocked IDs that a switch names, and the scheduled block that it goes ahead of.

@@ -1,7 +1,9 @@
+internal import BanderaWire
 internal import Declarative
 internal import FlagStore
 internal import Flags
 internal import Ledger
+internal import Service
 
 /// Finds who added the IDs and rules of a stored segment that keep a flag from somebody, and that another version lacks.
 struct SegmentStopSearch: Sendable {
@@ -78,6 +80,26 @@ struct SegmentStopSearch: Sendable {
             guard without != .null, self.mustStay(row) else { continue }
             self.found[edit, default: ([], row.revision)].entries += edit.entries(of: with)
                 .filter(edited.contains)
+        }
+    }
+
+    /// Takes the history of the segment, as far as it needs to.
+    mutating func read(
+        _ ledger: Ledger?,
+        of organization: String,
+        at revision: Revision
+    ) throws(Status) {
+        guard self.isOpen else { return }
+        try Status.reading { () throws(LedgerError) in
+            try ledger?.visitChanges(
+                of: self.whole,
+                in: organization,
+                at: revision,
+                limit: ChangeLimits.objectHistoryRowsMax
+            ) { row in
+                self.take(row)
+                return self.isOpen
+            }
         }
     }
 

@@ -4,6 +4,7 @@ internal import BanderaReleases
 internal import BanderaWire
 internal import FlagStore
 internal import Flags
+internal import Merging
 internal import Service
 
 /// The warnings in the answer of the switch.
@@ -11,6 +12,7 @@ extension SwitchFlagRequest {
     /// Those about its own result.
     func warnings(
         about switches: [FlagSwitch],
+        as intent: SwitchIntent?,
         _ results: [FlagSwitch.Result],
         leaving wanted: Flag,
         _ wording: SwitchWording,
@@ -42,7 +44,11 @@ extension SwitchFlagRequest {
         } else if self.namesUsers {
             warnings += wording.warnings(aboutRowsLostIn: wanted)
             warnings += wording.warnings(aboutPilotsOf: switches, in: wanted)
-            warnings += wording.warnings(aboutEarlierStopsOf: switches, in: wanted)
+            warnings += wording.warnings(
+                aboutEarlierStopsOf: switches,
+                in: wanted,
+                isRecorded: intent != nil
+            )
         }
         if let id = self.users.first(where: { $0.contains(" ") || $0.contains(";") }) {
             warnings.append(.isOneUser(TextRules.quoted(id)))
@@ -58,6 +64,7 @@ extension SwitchFlagRequest {
     /// Those about the waiting sets that will do the opposite, by their IDs.
     func reminders(
         about switches: [FlagSwitch],
+        as intent: SwitchIntent?,
         leaving wanted: Flag,
         _ wording: SwitchWording,
         _ present: PlanningContext
@@ -72,7 +79,11 @@ extension SwitchFlagRequest {
                 present.scheduledTime($0, of: self.organization)
             }
         }
-        let repeated = wording.warnings(aboutRepeated: switches, in: present.store)
+        // Once it is made, the state machine takes its IDs out of the other intents.
+        let repeated = wording.warnings(aboutRepeated: switches, in: present.store).filter {
+            self.terms.isProposal || intent?.lists.isEmpty != false
+                || present.store.changeSet($0.key, of: self.organization)?.set.intent == nil
+        }
         guard switches.isEmpty else { return repeated }
         return repeated.merging(wording.warnings(aboutRolloutsIn: present.store)) { own, _ in own }
     }

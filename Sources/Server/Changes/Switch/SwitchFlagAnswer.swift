@@ -113,12 +113,19 @@ extension SwitchFlagRequest: ChangeSetRequest {
         )
         draft.warnings += try self.warnings(
             about: switches,
+            as: intent,
             results,
             leaving: wanted,
             wording,
             present
         )
-        draft.reminders = self.reminders(about: switches, leaving: wanted, wording, present)
+        draft.reminders = self.reminders(
+            about: switches,
+            as: intent,
+            leaving: wanted,
+            wording,
+            present
+        )
         return draft
     }
 

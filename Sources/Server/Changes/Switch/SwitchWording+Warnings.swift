@@ -37,10 +37,17 @@ extension SwitchWording {
     }
 
     /// The warning about the exceptions that it had already, which the sentence about the new ones omits.
-    func warnings(aboutEarlierStopsOf switches: [FlagSwitch], in wanted: Flag) -> [Phrase] {
+    ///
+    /// - Parameter isRecorded: whether the set keeps the request, so that no undo ends them.
+    func warnings(
+        aboutEarlierStopsOf switches: [FlagSwitch],
+        in wanted: Flag,
+        isRecorded: Bool
+    ) -> [Phrase] {
+        let warning: Phrase = isRecorded ? .wasOffAlready : .undoEndsEarlierStop
         let rows = self.repeated(by: switches).map(RecipientRow.init(excepting:))
         return rows.isEmpty || wanted == self.flag
-            ? [] : [.wasOffAlready(wanted.key, self.list(rows))]
+            ? [] : [warning(wanted.key, self.list(rows))]
     }
 
     private func repeated(by switches: [FlagSwitch]) -> [[Clause]] {

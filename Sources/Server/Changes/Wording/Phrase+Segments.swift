@@ -120,6 +120,12 @@ extension Phrase {
         es:
             "el segmento {0} aún tiene a {1}: los ID que difieren en mayúsculas o en ceros iniciales son ID distintos"
     )
+    static let exclusionOutlastsAdd = Phrase(
+        en:
+            "change set {0} adds {1} later, but will not end this exclusion; to end it then, schedule that 'segment add' again",
+        es:
+            "el conjunto de cambios {0} añade a {1} después, pero no terminará esta exclusión; para terminarla entonces, vuelve a programar ese 'segment add'"
+    )
     static let outlastReplacement = Phrase(
         en:
             "change set {0} will replace the list, but was planned without {1}, which will stay; to remove them then, send that replacement again",

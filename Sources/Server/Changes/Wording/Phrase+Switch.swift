@@ -183,6 +183,12 @@ extension Phrase {
         en: "flag {0} was off already for {1}",
         es: "el flag {0} ya estaba apagado para {1}"
     )
+    static let undoEndsEarlierStop = Phrase(
+        en:
+            "flag {0} was off already for {1}: an undo of that earlier change ends it, despite this one",
+        es:
+            "el flag {0} ya estaba apagado para {1}: deshacer ese cambio anterior lo enciende, a pesar de este"
+    )
     static let rejectCommand = Phrase(
         en: "bandera proposal reject {0} -e {1}",
         es: "bandera proposal reject {0} -e {1}"

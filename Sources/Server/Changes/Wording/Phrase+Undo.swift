@@ -58,6 +58,12 @@ extension Phrase {
         es:
             "los archivos de la fuente {1} también tienen este apagado de {0}; para terminarlo, quítalo de esos archivos"
     )
+    static let undoPassesBlock = Phrase(
+        en:
+            "somebody has kept {1} from {0} since, in segment {2}; take that back first, or use 'flag on'",
+        es:
+            "alguien le quitó después {0} a {1}, en el segmento {2}; revierte eso primero, o usa 'flag on'"
+    )
     static let editedAgain = Phrase(
         en: "this leaves out {0}, which somebody has edited again in {1} since",
         es: "esto omite a {0}, que alguien volvió a editar después en {1}"

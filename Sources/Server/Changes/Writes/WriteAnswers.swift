@@ -22,7 +22,9 @@ extension ChangesFeature {
             !write.hasCostlyPlan(in: context.store), !write.isOfLongList(in: context.store)
         else { return nil }
         let work = context.store.work(applying: write.command)
-        guard work <= FlagsLimits.loopWorkMax else { return nil }
+        guard work <= FlagsLimits.loopWorkMax, write.repeatedStop(in: context.store) == nil else {
+            return nil
+        }
         try self.validate(write, in: context.store)
         let completed = try write.completed(on: context.store, node: context.node)
         let logged = completed ?? write
@@ -68,9 +70,25 @@ extension ChangesFeature {
         }
         let reservation = try await context.admit(planned.growth)
         defer { extendLifetime(reservation) }
-        guard !write.isDryRun else { return planned.response }
-        let revision = try await context.commit(write, work: work, answer: planned.response)
-        return planned.response(at: revision)
+        var response = planned.response
+        if !write.isDryRun {
+            response = planned.response(
+                at: try await context.commit(write, work: work, answer: planned.response)
+            )
+        }
+        guard !response.isReplayed else { return response }
+        let overruled = await self.confirm(write, in: context)
+        response.warnings += overruled.filter { !response.warnings.contains($0) }
+        return response
+    }
+
+    /// Records an "off" that a write has only repeated, and returns the warnings about the sets that it overrules.
+    private func confirm(_ write: WriteRequest, in context: ServiceContext) async -> [String] {
+        // The write has succeeded, and the right to set an override is not that to switch the flag.
+        guard let stop = write.repeatedStop(in: context.store),
+            let preparation = try? await stop.prepare(in: context)
+        else { return [] }
+        return (try? await self.commit(preparation, in: context))?.warnings ?? []
     }
 
     /// Makes the write of a long list; `nil` unless that needs a change set.

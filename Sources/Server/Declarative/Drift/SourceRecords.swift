@@ -18,7 +18,7 @@ package struct SourceRecords: Sendable {
             !$0.sourceName.isEmpty
         }
         self.unapplied = Set(sets.filter { $0.state != .applied }.map(\.id))
-        self.moved = sets.movedSchedules
+        self.moved = sets.movedSchedules(by: sets.successors)
     }
 
     /// Reads a record, with the present IDs of its sets.

@@ -55,6 +55,15 @@ extension Turn {
             .switchLaws,
             "step \(ran[0].request.step) changed \(id) for others than \(ids.sorted())"
         )
+        let left = ids.subtracting(ran[0].request.overruled)
+        self.expect(
+            ran[0].request.call.isStop
+                || self.moves(of: id).allSatisfy {
+                    !left.isDisjoint(with: [$0.user.targetingKey, $0.user.company])
+                },
+            .staysOff,
+            "step \(ran[0].request.step) ended a later \"off\" of \(id)"
+        )
     }
 
     /// Some answer has named each flag that users gain by a schedule.
@@ -119,7 +128,7 @@ extension Call {
     var isStop: Bool { self.body["on"] == false && self.body["remove_exception"] != true }
 
     /// The users and companies of a switch that asks for nothing else.
-    fileprivate var switchedIDs: Set<String>? {
+    var switchedIDs: Set<String>? {
         let ids = (self.body["users"].items + self.body["companies"].items).map(\.text)
         let isPlain = ["only", "rollout_percentage"].allSatisfy { self.body[$0] == .null }
         return self.operation == .switchFlag && isPlain && !ids.isEmpty ? Set(ids) : nil

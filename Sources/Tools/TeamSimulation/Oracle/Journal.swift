@@ -14,6 +14,8 @@ struct Journal {
         var listed: [String] = []
         /// Those for which only an earlier schedule makes it a change.
         var awaited: Set<String> = []
+        /// The IDs of its switch that somebody has turned off since, whether or not they were off already.
+        var overruled: Set<String> = []
     }
 
     /// The answers, by the number of their step.
@@ -84,6 +86,11 @@ struct Journal {
     /// The latest decision about an ID holds; a schedule and an undo are none.
     private mutating func noteReversedIDs(_ turn: Turn) {
         guard turn.call != nil else { return }
+        if let call = turn.done, call.isStop, let ids = call.switchedIDs {
+            for (id, request) in self.waiting where request.call.flag == call.flag {
+                self.waiting[id]?.overruled.formUnion(ids)
+            }
+        }
         for (id, request) in self.waiting where !request.listed.isEmpty {
             let reversed = turn.ids(reversing: request.call).subtracting(request.awaited)
             guard !reversed.isEmpty, !turn.hasUndone else { continue }
