@@ -47,6 +47,9 @@ extension Flag {
         )
         var flag = self
         flag.unlist(ids.filter(stopped.contains), of: field) { !self.isOn($0) }
+        let ended = Set(self.targeting.overrides).subtracting(flag.targeting.overrides)
+            .intersection(self.neededCopies)
+        flag.targeting.overrides = self.targeting.overrides.filter { !ended.contains($0) }
         return flag
     }
 
@@ -82,11 +85,14 @@ extension Flag {
     /// The flag without the overrides that only kept a target ahead of a wider override that has ended.
     package func withoutSpareCopies(since before: Flag) -> Flag {
         guard self.targeting.overrides != before.targeting.overrides else { return self }
-        let spare = before.copies(wherePassing: true).intersection(self.copies(wherePassing: false))
+        let spare = before.neededCopies.intersection(self.copies(wherePassing: false))
         var flag = self
         flag.targeting.overrides.removeAll(where: spare.contains)
         return flag
     }
+
+    /// The overrides that keep a target ahead of a wider one; another that repeats a target is somebody's own decision.
+    package var neededCopies: Set<Override> { self.copies(wherePassing: true) }
 
     /// The overrides that repeat a target, by whether they put its ID ahead of a list with another variation.
     private func copies(wherePassing passes: Bool) -> Set<Override> {

@@ -81,4 +81,31 @@ struct AdoptedStopTests {
         try self.admin.run("undo \(id) --yes")
         #expect(try self.gets())
     }
+
+    @Test func filesThatAdoptAnEditNameItsScheduledEnd() throws {
+        try self.admin.run("flag override set pay on --for company=c1")
+        let id = try self.admin.run("flag override remove pay --for company=c1 --at 1h")["id"]
+        let adopted = "overrides: [{level: company, subject: c1, variation: 'on'}]"
+        #expect(try self.commit(adopted).contains("schedule cancel \(id)"))
+        #expect(try !self.commit(adopted).contains("schedule cancel"))
+    }
+
+    @Test func aTargetThatIsOffNamesTheOverrideAheadOfIt() throws {
+        try self.admin.run("flag override set pay on --for company=c1")
+        #expect(try self.commit(self.block).contains(#"stays on for "c1""#))
+    }
+
+    @Test func filesSuggestNoCancellationOfAScheduleThatTheyStop() throws {
+        let id = try self.admin.run("segment remove beta eva --at 1h")["id"]
+        try self.admin.run("segment add beta eva")
+        try self.admin.run("segment remove beta eva")
+        let warnings = try self.admin.command(
+            "apply -f -",
+            input: "segments: [{key: beta, included: [ana, eva]}]"
+        ).error
+        #expect(
+            warnings.contains("this stops change set \(id)")
+                != warnings.contains("schedule cancel \(id)")
+        )
+    }
 }

@@ -266,4 +266,35 @@ struct TimedAccessTests {
         #expect(try self.admin.refusal("undo \(id) --yes").contains("bob"))
         #expect(try !self.gets("--user ana"))
     }
+
+    @Test(arguments: [
+        "flag disable pay", "flag override set pay off --for user=eva",
+        "flag override remove pay --for user=eva",
+    ])
+    func anEndInAnotherFormOutlastsARollbackAndARejectedMove(end: String) throws {
+        try self.admin.run("flag override set pay on --for user=eva")
+        let id = try self.admin.run("\(end) --at 1h")["id"]
+        let move = try self.admin.addMember("amy").run("schedule move \(id) --at 2h --propose")[
+            "id"
+        ]
+        try self.admin.addMember("bob").run("proposal reject \(move)")
+        try self.admin.run("flag emergency-rollback pay --reason incident")
+        try self.admin.run("flag on pay --after-rollback")
+        #expect(try self.gets("--user eva") && !self.gets("--user eva", after: 1))
+    }
+
+    @Test func aRepeatedDisableIsADecisionToo() throws {
+        let id = try self.admin.run("flag off pay")["id"]
+        try self.admin.addMember("bob").run("flag disable pay")
+        #expect(try self.admin.refusal("undo \(id) --yes").contains("bob"))
+    }
+
+    @Test(arguments: ["undo", "remove-exception", "on"])
+    func aLaterOverrideOutlastsTheEndOfAnException(end: String) throws {
+        let id = try self.admin.run("flag off pay --user ana")["id"]
+        if end != "undo" { try self.admin.run("flag \(end) pay --user ana --at 1h") }
+        try self.admin.addMember("bob").run("flag override set pay off --for user=ana")
+        if end == "undo" { try self.admin.run("undo \(id) --yes") }
+        #expect(try !self.gets("--user ana", after: 1))
+    }
 }

@@ -88,13 +88,30 @@ package final class Visitor {
     ) throws -> VirtualResponse {
         let path = "\(Self.home)/do/\(action)"
         let review = try self.visit(path, form)
+        var confirmation = Self.hiddenInputs(of: review)
+        let isReview = !confirmation.isEmpty
+        confirmation["_typed"] = name
+        try reading()
+        return isReview ? try self.visit(path, confirmation) : review
+    }
+
+    /// Sends the review of an action with further inputs.
+    package func send(
+        _ action: String,
+        _ review: VirtualResponse,
+        with inputs: Form
+    ) throws -> VirtualResponse {
+        try self.visit(
+            "\(Self.home)/do/\(action)",
+            Self.hiddenInputs(of: review).merging(inputs) { $1 }
+        )
+    }
+
+    private static func hiddenInputs(of review: VirtualResponse) -> Form {
         let hidden = review.text.matches(of: /type="hidden" name="(_\w+)" value="(.*?)"/).map {
             (String($0.1), String($0.2).unescaped)
         }
-        var confirmation = Form(hidden) { $1 }
-        confirmation["_typed"] = name
-        try reading()
-        return hidden.isEmpty ? review : try self.visit(path, confirmation)
+        return Form(hidden) { $1 }
     }
 
     @discardableResult

@@ -8,7 +8,7 @@ package struct IntendedChange: Sendable {
     /// All its commands, also those that change nothing today.
     let parts: [ChangePart]
     let effects: [Effect]
-    /// The conflicts of waiting sets after the steps of releases that follow at once, by their IDs.
+    /// The conflicts of waiting sets after it and the steps of releases that follow at once, by their IDs.
     package var conflictsAfterSteps: [Revision: ChangeConflict] = [:]
     /// The time for which it is scheduled.
     package var at: Timestamp?

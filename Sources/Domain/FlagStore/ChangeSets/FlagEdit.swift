@@ -2,7 +2,7 @@ internal import BanderaReleases
 internal import Flags
 internal import Merging
 
-/// A change of a flag, as far as it concerns the waiting sets that have an intent.
+/// A change of a flag, as far as it concerns the waiting sets that have an intent, or only turn it off.
 struct FlagEdit: Sendable {
     private let before: Flag
     private let after: Flag
@@ -20,8 +20,14 @@ struct FlagEdit: Sendable {
             rows.allSatisfy({ $0.action != .remove && !$0.after.isArchived })
         else { return nil }
         (self.before, self.after) = (before, after)
+        let overrides = Override.changes(from: before.allOverrides, to: after.targeting.overrides)
+            .set
+        let lists = after.stoppedLists(since: before).compactMap { row in
+            row.level.map { ($0, row.ids) }
+        }
+        // An override for an ID that a target has turned off is a new decision too.
         self.stops = Dictionary(
-            after.stoppedLists(since: before).compactMap { row in row.level.map { ($0, row.ids) } }
+            lists + overrides.filter { !after.isOn($0.variation) }.map { ($0.level, [$0.subject]) }
         ) { $0.union($1) }
         self.keepsRules = before.targeting.rules == after.targeting.rules
         self.keepsLocks =
@@ -45,6 +51,15 @@ struct FlagEdit: Sendable {
     func isApart(from intent: SwitchIntent) -> Bool {
         self.keepsRules
             && self.stops.keys.allSatisfy { level in intent.lists.allSatisfy { $0.level == level } }
+    }
+
+    /// Whether the parts of a schedule only take the flag from users before and after it, so that it cannot make them wrong.
+    func keepsStop(_ parts: [ChangePart], of set: ChangeSet) -> Bool {
+        set.at != nil && set.intent == nil && !set.isCopy && !parts.isEmpty
+            && parts.allSatisfy {
+                self.before.isOnlyStopped(by: $0) && self.after.isOnlyStopped(by: $0)
+            }
+            && (parts.editedFields == [.enabled] || self.before.targeting == self.after.targeting)
     }
 
     /// Whether a schedule needs no merge with it, because planning it again gives the right result.

@@ -145,7 +145,9 @@ extension FlagStore {
             }
             // An edit without approvals must not decide whom a reviewed set reaches.
             for (change, dependents) in isReviewed && !(merges && origin.isApproved) ? segments : []
-            where dependents.contains(where: claims.depends(on:)) {
+            where dependents.contains(where: claims.depends(on:))
+                && !(merges && set.at != nil && self.onlyStops(stored))
+            {
                 conflicts.append(change.conflict)
             }
             for (change, dependents) in rollbacks

@@ -25,6 +25,16 @@ extension FlagStore {
         return own
     }
 
+    /// Whether a set only turns flags off, for everybody or for some.
+    func onlyStops(_ stored: StoredChangeSet) -> Bool {
+        if let intent = stored.set.intent { return !intent.isOn }
+        return stored.parts.allSatisfy { part in
+            guard part.object.kind == .flag else { return false }
+            return part.place.flatMap { self.flag($0, FlagKey(part.object.subject)) }?.flag
+                .isOnlyStopped(by: part) == true
+        }
+    }
+
     /// Whether a set is scheduled, needs no other, and only takes flags from users: it then stays until a proposed replacement is approved.
     package func isScheduledStop(_ stored: StoredChangeSet) -> Bool {
         guard self.rules.mergesWaitingChanges, stored.set.state == .scheduled,
@@ -33,7 +43,7 @@ extension FlagStore {
             return false
         }
         guard let patch = SegmentPatch(stored.parts) else {
-            return stored.set.intent?.isOn == false
+            return self.onlyStops(stored)
         }
         return self.isBlocklist(patch.key, in: patch.environment)
             ? patch.removed.isEmpty && patch.excluded.isEmpty : patch.added.isEmpty
@@ -104,6 +114,21 @@ extension ChangeSet {
 }
 
 extension Flag {
+    /// Whether a part only disables it, sets overrides that are off, or removes ones that are on.
+    func isOnlyStopped(by part: ChangePart) -> Bool {
+        part.command.singleChanges.allSatisfy { command in
+            switch command {
+            case .updateFlag(_, _, let patch): patch.fields == [.enabled] && patch.enabled == false
+            case .setOverride(_, _, let override): override.variation == self.offVariation
+            case .removeOverride(_, _, let level, let subject):
+                self.targeting.overrides.contains {
+                    $0.level == level && $0.subject.isSame(as: subject) && self.isOn($0.variation)
+                }
+            default: false
+            }
+        }
+    }
+
     /// At least one part that makes a request in this version; `nil` if it cannot be made.
     func parts(
         doing intent: SwitchIntent,

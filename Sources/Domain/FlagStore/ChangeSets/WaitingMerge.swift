@@ -126,6 +126,9 @@ struct WaitingMerge: Sendable {
             guard edit.takeStops(outOf: &set, unless: keepsStops) else { return nil }
             if edit.leaves(set, despite: found, &self.budget) { return parts }
         }
+        if !found.isEmpty, self.edit(by: changes)?.keepsStop(parts, of: set) == true {
+            return parts
+        }
         let rows = changes.compactMap(\.row)
         // Files have many edits, and do what they would if they were sent now: they end no "off", and can repeat an edit.
         let isOfFiles = set.source == ChangeSet.fileSource

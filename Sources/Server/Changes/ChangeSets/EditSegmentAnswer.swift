@@ -68,7 +68,7 @@ extension EditSegmentRequest: ChangeSetRequest {
             draft.writes = []
             if stored.count > 0 || known == nil {
                 draft.patch = stored.parts(basedOn: self.terms.basedOn)
-            } else if isBlocklist == self.adds, !self.isExclusive, !self.terms.isLater,
+            } else if isBlocklist == self.adds, !self.isExclusive, !self.terms.waits,
                 hasFewOthers,
                 !present.hasConfirmed(ids, of: self.key, in: place)
             {

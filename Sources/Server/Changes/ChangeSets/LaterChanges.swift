@@ -102,11 +102,14 @@ struct LaterChanges {
                 self.present.definition.changes(since: base).inOrder.map(\.rawValue)
             )
         }
-        return self.withoutEndedCopies(result, since: base).definition
+        return try self.withoutEndedCopies(result, since: base).definition
     }
 
     /// A result without the overrides by which later changes have repeated a target that it ends.
-    private func withoutEndedCopies(_ result: Flag, since base: FlagDefinition) -> Flag {
+    private func withoutEndedCopies(
+        _ result: Flag,
+        since base: FlagDefinition
+    ) throws(Status) -> Flag {
         guard self.isChanged, result.targeting.targets != self.present.targeting.targets else {
             return result
         }
@@ -114,8 +117,19 @@ struct LaterChanges {
             .subtracting(result.withListsInPlace().targetsAsOverrides)
             .subtracting(base.targeting.overrides)
             .intersection(self.present.targeting.overrides)
+        // One that is off, and that never had to keep its target ahead, is somebody's own decision.
+        var own = ended.filter { !self.present.isOn($0.variation) }
+        var members = self.present.document.fields
+        if !own.isEmpty {
+            try self.ledger.visitRows(of: self.present, in: self.environment) { row in
+                guard row.revision > self.change.revisions.upperBound else { return false }
+                own.subtract((try? Flag(members: members))?.neededCopies ?? [])
+                members.merge(row.before.fields) { $1 }
+                return !own.isEmpty
+            }
+        }
         var flag = result
-        flag.targeting.overrides.removeAll(where: ended.contains)
+        flag.targeting.overrides.removeAll(where: ended.subtracting(own).contains)
         return flag
     }
 

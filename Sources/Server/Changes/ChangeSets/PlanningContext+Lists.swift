@@ -81,7 +81,7 @@ extension PlanningContext {
     func reminders(
         of owner: String,
         removing listed: (ChangedObject) -> [String]?
-    ) -> [Phrase] {
+    ) -> [(Revision, Phrase)] {
         guard self.store.hasWaitingChanges(in: owner) else { return [] }
         var lists: [ChangedObject: IDSet] = [:]
         let (schedules, proposals) = self.waitingSets(of: owner, after: nil)
@@ -93,7 +93,9 @@ extension PlanningContext {
             lists[object] = ids
             let lost = patch.removed.filter(ids.contains)
             guard !lost.isEmpty else { return nil }
-            return self.reminder(of: stored, adding: false, lost, in: patch.environment)
+            return (
+                stored.set.id, self.reminder(of: stored, adding: false, lost, in: patch.environment)
+            )
         }
     }
 

@@ -30,6 +30,8 @@ struct FileComparison: Sendable {
     private let searches: [HistorySearch]
     /// The answer that follows from the files alone.
     private var answer: ChangeResponse
+    /// As in `ChangeDraft`.
+    private var reminders: [Revision: Phrase] = [:]
 
     init(
         _ all: FileDifferences,
@@ -105,6 +107,7 @@ struct FileComparison: Sendable {
         var draft = ChangeDraft(self.plan.steps.flatMap(\.writes), source: FilePlan.source)
         draft.sourceName = self.source?.name ?? ""
         draft.replaces = self.source?.replaced ?? .zero
+        draft.reminders = self.reminders
         draft.isComparison = self.plan.request.comparesOnly
         return draft
     }
@@ -156,11 +159,18 @@ struct FileComparison: Sendable {
         warnings += plan.supersededSets(of: self.owner, except: ended, in: context)
         if plan.request.terms.at.isEmpty {
             warnings += plan.stoppedSchedules(of: self.owner, in: context).map(\.english)
-            warnings += context.reminders(of: self.owner, removing: plan.ids).map(\.english)
-            warnings += (self.source?.reminders(in: context) ?? []).map(\.english)
-            warnings += plan.reversals(of: self.owner, in: context).map(\.english)
+            let all =
+                context.reminders(of: self.owner, removing: plan.ids)
+                + (self.source?.reminders(in: context) ?? [])
+                + plan.reversals(of: self.owner, in: context)
+                + (self.source?.reminders(
+                    besides: Set(plan.changedObjects.map(\.shown)),
+                    in: context
+                ) ?? [])
+            self.reminders = Dictionary(all) { first, _ in first }
         }
         if plan.steps.isEmpty {
+            warnings += self.reminders.sorted { $0.key < $1.key }.map(\.value.english)
             warnings += plan.earlierFiles(of: self.owner, in: context).map(\.english)
         }
         warnings += (self.source?.warnings(aboutWriting: plan.changedObjects) ?? []).map(\.english)

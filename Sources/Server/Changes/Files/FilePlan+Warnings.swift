@@ -20,9 +20,9 @@ extension FilePlan {
     }
 
     /// Names the waiting switches that will do the opposite for an ID which both the files and the cluster have.
-    func reversals(of owner: String, in context: PlanningContext) -> [Phrase] {
+    func reversals(of owner: String, in context: PlanningContext) -> [(Revision, Phrase)] {
         guard context.store.hasWaitingChanges(in: owner) else { return [] }
-        return self.statedFlags.flatMap { place, stated -> [Phrase] in
+        return self.statedFlags.flatMap { place, stated -> [(Revision, Phrase)] in
             guard context.caller.authority.permits(.readFlags, in: place),
                 let flag = context.store.flag(place, stated.key)?.flag
             else { return [] }
@@ -38,9 +38,7 @@ extension FilePlan {
             let warnings = [flag, wanted].map {
                 context.store.reversals(of: $0, in: place) { context.scheduledTime($0, of: owner) }
             }
-            return warnings[1].filter { warnings[0][$0.key] != nil }.sorted { $0.key < $1.key }.map(
-                \.value
-            )
+            return warnings[1].filter { warnings[0][$0.key] != nil }.map { ($0, $1) }
         }
     }
 

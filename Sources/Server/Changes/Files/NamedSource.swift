@@ -195,8 +195,8 @@ struct NamedSource: Sendable {
     }
 
     /// Names the waiting changes of others that will turn on a flag which the files turn off once more.
-    func reminders(in context: PlanningContext) -> [Phrase] {
-        self.merge.repeatedOffs.flatMap { object -> [Phrase] in
+    func reminders(in context: PlanningContext) -> [(Revision, Phrase)] {
+        self.merge.repeatedOffs.flatMap { object -> [(Revision, Phrase)] in
             let place = EnvironmentID(organization: self.owner, environment: object.environment)
             guard let flag = context.store.flag(place, FlagKey(object.subject))?.flag, !flag.enabled
             else { return [] }
@@ -207,9 +207,32 @@ struct NamedSource: Sendable {
                     at,
                     _ in
                     let stop = isProposed ? Phrase.rejectCommand(id, place) : .cancelCommand(id)
-                    guard let at else { return .turnsOnLater(id, flag.key, stop) }
-                    return .turnsOnAt(id, flag.key, context.scheduledTime(at, of: self.owner), stop)
+                    guard let at else { return (id, .turnsOnLater(id, flag.key, stop)) }
+                    return (
+                        id,
+                        .turnsOnAt(id, flag.key, context.scheduledTime(at, of: self.owner), stop)
+                    )
                 }
+        }
+    }
+
+    /// Names the schedules of others for the objects whose edit the files need not write: no plan compares those.
+    func reminders(
+        besides written: Set<ChangedObject>,
+        in context: PlanningContext
+    ) -> [(Revision, Phrase)] {
+        let adopted = self.merge.editedObjects.subtracting(written).sorted {
+            ($0.environment, $0.subject) < ($1.environment, $1.subject)
+        }
+        return adopted.flatMap { object in
+            context.store.changeSets(changing: object, of: self.owner).compactMap { set in
+                guard let at = set.at, set.sourceName != self.name else { return nil }
+                let time = context.scheduledTime(at, of: self.owner)
+                return (
+                    set.id,
+                    .changesAdopted(set.id, object.phrase, time, Phrase.cancelCommand(set.id))
+                )
+            }
         }
     }
 

@@ -21,13 +21,14 @@ extension ChangePlan {
         }
     }
 
-    /// Warns of the IDs that leave the audience of a flag or join a rule that is off, and keep the flag by name.
+    /// Warns of the IDs that leave the audience of a flag or join a rule or a target that is off, and keep the flag by name.
     mutating func checkNamedIDs(leaving store: FlagStore) {
         guard self.source != ChangeSet.switchSource else { return }
         for case .flag(let row) in self.effects {
             guard let before = row.before,
                 before.audience != row.after.audience
-                    || before.targeting.rules != row.after.targeting.rules,
+                    || before.targeting.rules != row.after.targeting.rules
+                    || before.targeting.targets != row.after.targeting.targets,
                 let flag = store.flag(row.environment, row.after.key)?.flag, flag.isServing
             else { continue }
             let (rows, known) = (FlagRanking(flag).rows, FlagRanking(before).rows.filter(\.isStop))
@@ -39,11 +40,16 @@ extension ChangePlan {
                 companies
             )
             .intersection(named(OverrideLevel.company.attribute, rows.endIndex))
-            for (index, rule) in rows.enumerated() where rule.isStop && rule.own != nil {
-                guard let field = rule.field, let listed = rule.listed[field] else { continue }
+            for (index, rule) in rows.enumerated() where rule.isStop {
+                guard let field = rule.field,
+                    let listed = rule.list.map({ Set($0.values) }) ?? rule.listed[field]
+                else { continue }
                 ids.formUnion(
                     listed.intersection(named(field, index)).subtracting(
-                        known.flatMap { $0.listed[field] ?? [] }
+                        known.flatMap {
+                            $0.list?.field == field
+                                ? $0.list?.values ?? [] : Array($0.listed[field] ?? [])
+                        }
                     )
                 )
             }

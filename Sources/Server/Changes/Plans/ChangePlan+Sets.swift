@@ -194,8 +194,11 @@ extension ChangePlan {
 }
 
 extension ChangeTerms {
-    /// Whether the changes are only planned, proposed or scheduled.
-    var isLater: Bool { self.isDryRun || self.isProposal || !self.at.isEmpty }
+    /// Whether the changes are proposed or scheduled.
+    var waits: Bool { self.isProposal || !self.at.isEmpty }
+
+    /// The same, or whether they are only planned.
+    var isLater: Bool { self.isDryRun || self.waits }
 
     /// The number of changes that an answer lists at most.
     var listedCount: Int { self.listed == 0 ? ServiceLimits.listedChanges : Int(self.listed) }

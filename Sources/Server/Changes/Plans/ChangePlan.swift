@@ -84,6 +84,9 @@ package struct ChangePlan: Sendable {
         return Array(self.advice.prefix(ChangeLimits.planWarningsMax - urgent.count) + urgent)
     }
 
+    /// Whether there is anything to commit, if only a decision that changes nothing.
+    package var hasWork: Bool { !self.writes.isEmpty || !self.confirmation.isEmpty }
+
     /// The writes as the parts of a change set.
     package var parts: [ChangePart] {
         self.patch.isEmpty || self.writes.isEmpty ? self.writes.map(\.part) : self.patch
@@ -253,8 +256,9 @@ extension ChangePlan {
         if self.isAtomic { next.follow(self.effects, of: organization, from: origin) }
         var intended = IntendedChange(asked, effects: self.effects)
         let dueSteps = next.takeDueSteps(after: self.effects, since: self.before)
-        // A set is merged with each step in turn, which can fail where one merge with all would not.
-        for set in dueSteps.isEmpty ? [] : next.changeSets(of: organization)
+        // A set meets the state after a change set, and each step in turn, which can fail where one merge with all would not.
+        for set in dueSteps.isEmpty && (!self.isAtomic || self.at != nil)
+            ? [] : next.changeSets(of: organization)
         where set.isWaiting && set.conflict?.kind != ChangeSet.kind
             && others.changeSet(set.id, of: organization)?.set.conflict == nil
         {

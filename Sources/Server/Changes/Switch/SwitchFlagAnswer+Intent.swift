@@ -10,7 +10,7 @@ extension SwitchFlagRequest {
     ///
     /// A waiting set needs it to run without the schedules before it, and an applied "off" to outlast an undo.
     func intent(of switches: [FlagSwitch], from flag: Flag, to wanted: Flag) -> SwitchIntent? {
-        let waits = self.terms.isProposal || !self.terms.at.isEmpty
+        let waits = self.terms.waits
         let isScheduled = !self.terms.at.isEmpty
         var intent = SwitchIntent(
             isOn: self.isOn || self.removesException,

@@ -75,7 +75,7 @@ extension SwitchFlagRequest: ChangeSetRequest {
         commands += overrides.set.map { .setOverride(place, self.key, $0) }
         commands += patches.filter { !$0.isEmpty }.map { .updateFlag(place, self.key, $0) }
         // An "off" that changes nothing is still compared with the changes that wait, and can matter by its time.
-        if commands.isEmpty, !self.terms.isLater || intent != nil && !self.terms.at.isEmpty {
+        if commands.isEmpty, !self.terms.waits || intent != nil && !self.terms.at.isEmpty {
             patch.targets = flag.targeting.targets
             commands = [.updateFlag(place, self.key, patch)]
         }
@@ -87,7 +87,7 @@ extension SwitchFlagRequest: ChangeSetRequest {
         )
         draft.isMergeable = isMergeable && context.store.cluster.format >= FormatLevel.fifth
         draft.intent = intent
-        if let intent, wanted == flag, !self.terms.isLater,
+        if let intent, wanted == flag, !self.terms.waits,
             present.isNewDecision(intent, about: flag, in: place)
         {
             draft.confirmation = commands.map { ChangePart($0) }

@@ -9,7 +9,7 @@ extension SwitchWording {
     /// Warnings about the waiting changes that end an exception which the flag had already: no merge sees that it was repeated.
     func warnings(aboutRepeated switches: [FlagSwitch], in store: FlagStore) -> [Revision: Phrase] {
         var warnings: [Revision: Phrase] = [:]
-        let repeated = self.repeated(by: switches)
+        let (repeated, present) = (self.repeated(by: switches), FlagShares(self.flag))
         guard switches.isEmpty ? !self.flag.isServing : !repeated.isEmpty else { return [:] }
         for (id, isProposed, at, result) in store.waitingResults(for: self.flag, in: self.place) {
             let stop = isProposed ? Phrase.rejectCommand(id, self.place) : .cancelCommand(id)
@@ -18,7 +18,9 @@ extension SwitchWording {
                 warnings[id] = .turnsOnLater(id, self.flag.key, stop)
             }
             let shares = FlagShares(result)
-            let ended = repeated.filter { !shares.excepts($0) }.map(RecipientRow.init(excepting:))
+            let ended = repeated.filter {
+                !shares.excepts($0) || shares.share(of: $0) > present.share(of: $0)
+            }.map(RecipientRow.init(excepting:))
             if !ended.isEmpty { warnings[id] = .endsExceptionLater(id, self.list(ended), stop) }
         }
         return warnings

@@ -168,8 +168,9 @@ extension Phrase {
             "el conjunto de cambios {0} encenderá el flag {1} para {2}, también donde coincide el segmento {3}"
     )
     static let targetsStay = Phrase(
-        en: "flag {0} stays on for {1}, because it also names them in a target",
-        es: "el flag {0} sigue encendido para {1}, porque también los nombra en un destinatario"
+        en: "flag {0} stays on for {1}, because it also names them in a target or an override",
+        es:
+            "el flag {0} sigue encendido para {1}, porque también los nombra en un target o un override"
     )
     static let putSegmentFirst = Phrase(
         en: "{0}; to put the segment first, turn the flag off for it",

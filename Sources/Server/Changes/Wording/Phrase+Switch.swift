@@ -164,6 +164,12 @@ extension Phrase {
         en: "change set {0} will still end the exception for {1}; to stop it: {2}",
         es: "el conjunto de cambios {0} aún terminará la excepción para {1}; para detenerlo: {2}"
     )
+    static let changesAdopted = Phrase(
+        en:
+            "{1} has this edit already, and change set {0} will still change it at {2}; to stop it: {3}",
+        es:
+            "{1} ya tiene esta edición, y el conjunto de cambios {0} aún lo cambiará el {2}; para detenerlo: {3}"
+    )
     static let turnsOnAt = Phrase(
         en: "change set {0} will still turn flag {1} on at {2}; to stop it: {3}",
         es: "el conjunto de cambios {0} aún encenderá el flag {1} el {2}; para detenerlo: {3}"

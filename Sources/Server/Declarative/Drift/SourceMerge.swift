@@ -143,6 +143,9 @@ package struct SourceMerge: Sendable {
     /// Whether the files differ from those that the source has sent last.
     package var hasEdits: Bool { !self.edited.isEmpty }
 
+    /// The objects in which they do.
+    package var editedObjects: Set<ChangedObject> { Set(self.edited.keys) }
+
     /// Whether they do not, and write nothing.
     package var isRepetition: Bool { !self.hasEdits && self.written.isEmpty }
 

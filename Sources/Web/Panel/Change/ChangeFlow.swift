@@ -75,14 +75,14 @@ struct ChangeFlow: PanelView {
         let mustWait = run.plan.writes.isEmpty && last != nil
         let form = mustWait && !change.namesUsers ? form.adding("_when", "later") : form
         var timeProblem: PanelFailure?
-        if mustWait || self.canSchedule(change, run) {
+        if mustWait || change.mayMatterLater || self.canSchedule(change, run) {
             timeProblem = await ScheduleField(context: self.context)
                 .plan(&request, &run, at: form, orAfter: last)
         }
         let warnings = try await self.context.checkQueries(of: run.plan.writes)
         let review = ChangeReview(self.context, change, run, form, queryWarnings: warnings)
         // A button of a summary named `_again` asks for the review with its new inputs.
-        guard form.has("_seen"), !form.has("_again"), !run.plan.writes.isEmpty else {
+        guard form.has("_seen"), !form.has("_again"), run.plan.hasWork else {
             return review.step()
         }
         if let timeProblem { return review.step(timeProblem: timeProblem) }

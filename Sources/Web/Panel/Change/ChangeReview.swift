@@ -38,18 +38,24 @@ struct ChangeReview: PanelView {
         self.run.plan.impact.notes.filter { $0.kind == kind }.map(\.text.english)
     }
 
+    /// Whether other inputs can give it an effect, so that it has a form even without one.
+    private var isOpen: Bool { self.change.choices != nil || self.change.mayMatterLater }
+
     /// Whether the reader can choose a time for the change.
     var isSchedulable: Bool {
-        self.change.choices != nil || self.canSchedule(self.change, self.run)
+        self.isOpen || self.canSchedule(self.change, self.run)
     }
 
     /// Identifies what the reader has seen.
     private var fingerprint: String {
         // Not the sentences: those about later steps change with time.
         let gains = self.run.plan.impact.impacts.map { "\($0.flag) \($0.gain) \($0.change)" }
+        // A move has the same difference at any time, and only its warnings tell what it passes.
+        let passed =
+            self.change.request is ResubmitRequest ? self.run.plan.warnings.map(\.english) : []
         return SHA256.hex(
             Array(
-                "\(self.run.needsApproval) \(self.run.plan.writes.count) \(self.difference.text)\(self.change.effect)\(self.notes(.loss))\(self.notes(.targeting))\(gains)\(self.run.plan.summary?.english ?? "")"
+                "\(self.run.needsApproval) \(self.run.plan.writes.count) \(self.difference.text)\(self.change.effect)\(self.notes(.loss))\(self.notes(.targeting))\(gains)\(passed)\(self.run.plan.summary?.english ?? "")"
                     .utf8
             )
         )
@@ -80,11 +86,10 @@ struct ChangeReview: PanelView {
 
     func step(objection: String = "", timeProblem: PanelFailure? = nil) -> ChangeStep {
         let back = self.backButton(self.say("Back", "Volver"))
+        let text = self.say("This would change nothing.", "Esto no cambiaría nada.")
         guard
-            !self.run.plan.writes.isEmpty || self.change.summary != nil
-                || self.change.choices != nil
+            self.run.plan.hasWork || self.change.summary != nil || self.isOpen
         else {
-            let text = self.say("This would change nothing.", "Esto no cambiaría nada.")
             return ChangeStep(
                 title: self.change.title,
                 contents:
@@ -101,7 +106,9 @@ struct ChangeReview: PanelView {
         let button: HTML =
             "<button class=\"button \(self.change.isDestructive || !self.notes(.loss).isEmpty ? "stop" : "go")\">\(label)</button>"
         let again: HTML =
-            "\(if: self.change.choices != nil, "<button class=\"button go\" name=\"_again\">\(self.say("Review", "Revisar"))</button>")"
+            "\(if: self.isOpen, "<button class=\"button go\" name=\"_again\">\(self.say("Review", "Revisar"))</button>")"
+        let isIdle =
+            self.run.plan.writes.isEmpty && self.change.choices == nil && self.change.mayMatterLater
         let reason = self.say("Reason, for the history", "Motivo, para el historial")
         return ChangeStep(
             title: self.change.title,
@@ -111,14 +118,14 @@ struct ChangeReview: PanelView {
                 \(self.form.carried)\(HTML.hidden([("_seen", self.fingerprint)]))
                 \(if: !objection.isEmpty, .notice(.warn, "\(objection)"))
                 \(self.change.choices.map { "<div class=\"choices\" data-again>\($0)</div>" } ?? HTML(""))
-                <div data-effect>\(if: !self.change.awaitsChoice, self.effects)</div>
+                <div data-effect>\(if: isIdle, "<p>\(text)</p>")\(if: !self.change.awaitsChoice, self.effects)</div>
                 \(self.change.confirmation.map { .field(self.prompt($0), "_typed", "", "required") } ?? HTML(""))
-                \(if: !self.run.plan.writes.isEmpty || self.change.choices != nil, .field(reason, "_reason", self.form["_reason"], "maxlength=\"500\""))
+                \(if: self.run.plan.hasWork || self.isOpen, .field(reason, "_reason", self.form["_reason"], "maxlength=\"500\""))
                 \(if: self.isSchedulable, ScheduleField(context: self.context).html(self.form, problem: timeProblem?.detail))
                 <div data-approvers>\(ApproversView(context: self.context).notice(for: self.run))</div>
                 \(if: self.needsRenewal(for: self.change), self.renewalNotice)
                 <progress hidden aria-label="\(self.say("Saving", "Guardando"))"></progress>
-                <div class="acts">\(back)\(self.run.plan.writes.isEmpty ? again : button)</div></form>
+                <div class="acts">\(back)\(self.run.plan.hasWork ? button : again)</div></form>
                 """
         )
     }

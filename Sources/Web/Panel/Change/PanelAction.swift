@@ -87,3 +87,11 @@ extension PanelView {
         return name.isEmpty || name.lowercased() == id.environment ? id.environment : name
     }
 }
+
+extension PanelChange {
+    /// Whether it can be scheduled although it changes nothing today, as the end of an access before its start.
+    var mayMatterLater: Bool {
+        self.request is EditSegmentRequest
+            || (self.request as? SwitchFlagRequest)?.namesUsers == true
+    }
+}
