@@ -55,6 +55,11 @@ package struct FlagShares {
     /// Whether it has an exception for exactly this condition.
     package func excepts(_ condition: [Clause]) -> Bool { self.exceptions.contains(condition.key) }
 
+    /// Whether it lacks the exception of an earlier version for a condition, or newly names those users ahead of it.
+    package func ends(_ condition: [Clause], of earlier: FlagShares) -> Bool {
+        !self.excepts(condition) || self.share(of: condition) > earlier.share(of: condition)
+    }
+
     /// Whether it neither names the users of a condition, nor gives the flag to all of them.
     package func leavesOpen(_ condition: [Clause]) -> Bool {
         self.grants[condition.key] == nil && !self.excepts(condition)

@@ -75,4 +75,30 @@ struct StoppedScheduleTests {
             ]
         )
     }
+
+    @Test(arguments: ["segment add pilots a", "flag on pay --user a"])
+    func laterFilesTakeNothingFromABlockedSchedule(edit: String) throws {
+        try self.commit()
+        let id = try self.admin.addMember("bob").run("\(edit) --at 1h")["id"]
+        try self.admin.run("member put bob --role viewer")
+        let error = #expect(throws: (any Error).self) {
+            try self.commit(testers: "t", pilots: "p, q", "--at 2h")
+        }
+        #expect("\(error as Any)".contains("change set \(id) changes"))
+        try self.admin.run("schedule take-over \(id)")
+        try self.commit(testers: "t", pilots: "p, q", "--at 2h")
+        self.admin.cluster.skip(.seconds(7_201))
+        for user in ["a", "q", "t"] {
+            #expect(try self.admin.run("evaluate pay --user \(user)")["value"] == true)
+        }
+    }
+
+    @Test func aMoveNamesTheScheduleThatItBlocksAgain() throws {
+        try self.commit()
+        let id = try self.admin.run("flag rollout pay 50 --at 2h")["id"]
+        try self.admin.requireApproval()
+        let first = try self.admin.run("flag rollout pay 50 --at 1h --propose")["id"]
+        let warnings = try self.admin.command("schedule move \(first) --at 3h --propose").error
+        #expect(warnings.contains("this stops change set \(id)"), "\(warnings)")
+    }
 }

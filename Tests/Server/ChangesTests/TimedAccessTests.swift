@@ -260,7 +260,7 @@ struct TimedAccessTests {
         let end = try self.admin.run("flag override remove pay --for user=ana --at 1h")["id"]
         #expect(
             try self.admin.addMember("bob").command(command).error.contains(
-                "set \(end) will still end"
+                "stops change set \(end)"
             )
         )
         #expect(try self.admin.refusal("undo \(id) --yes").contains("bob"))

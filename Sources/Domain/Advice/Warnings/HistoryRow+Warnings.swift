@@ -17,10 +17,6 @@ extension HistoryRow {
         if let id = before.release, self.after.release == nil, self.action == .rollback {
             warnings.append(.releaseEndsToo(id, before.key))
         }
-        let overruled = self.overruledExceptions(since: before)
-        if !overruled.isEmpty {
-            warnings.append(.overrulesExceptions(before.key, overruled.phrase { $1 }))
-        }
         if case .updateFlag = command, case let rows = self.unlisted(since: before), !rows.isEmpty {
             warnings.append(.overrideOutlastsTarget(before.key, rows.phrase { $1 }))
         }
@@ -50,21 +46,19 @@ extension HistoryRow {
         return flag.rankedOverrides.map { $0.filter(ended.contains) }.filter { !$0.isEmpty }
             .compactMap { RecipientRow(.overrides($0), of: flag) }
     }
+}
 
-    /// The exceptions before which it puts the override of a plan.
-    private func overruledExceptions(since before: Flag) -> [RecipientRow] {
-        let plans = Override.changes(
-            from: before.allOverrides,
-            to: self.after.targeting.overrides
-        ).set
-            .filter { $0.level == .plan && self.after.isOn($0.variation) }
-        guard !plans.isEmpty, let row = RecipientRow(.overrides(plans), of: self.after) else {
-            return []
-        }
-        return self.after.recipientRows.drop { !$0.givesToPlans }.filter {
+extension Flag {
+    /// The warning about the exceptions before which it has put the override of a plan.
+    package func warnings(aboutPlanOverridesSince before: Flag) -> [Phrase] {
+        let plans = Override.changes(from: before.allOverrides, to: self.targeting.overrides).set
+            .filter { $0.level == .plan && self.isOn($0.variation) }
+        guard !plans.isEmpty, let row = RecipientRow(.overrides(plans), of: self) else { return [] }
+        let overruled = self.recipientRows.drop { !$0.givesToPlans }.filter {
             $0.isException && !$0.group.condition.isEmpty
                 && !$0.group.condition.excludes(row.group.condition)
         }
+        return overruled.isEmpty ? [] : [.overrulesExceptions(self.key, overruled.phrase { $1 })]
     }
 }
 

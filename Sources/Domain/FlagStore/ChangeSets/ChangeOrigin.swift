@@ -38,19 +38,11 @@ package struct ChangeOrigin: Sendable {
                 isScheduled: set.at != nil,
                 succession: set.succession
             )
-            self.intent = set.intent
-            self.flag =
-                zip(set.flags, set.environments).map { ChangedObject(.flag, $0, in: $1) }.first
+            (self.intent, self.flag) = (set.intent, set.switchedFlag)
         }
         for case .proposal(let proposal) in effects where proposal.state == .applied {
             self.isApproved = true
         }
-    }
-
-    /// Whether somebody turns IDs off now, which decides about them even if they are off already.
-    var stopsIDs: Bool {
-        !self.isScheduled && self.succession == nil
-            && self.intent.map { !$0.isOn && !$0.lists.isEmpty } == true
     }
 }
 

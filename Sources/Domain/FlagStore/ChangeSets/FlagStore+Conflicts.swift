@@ -56,8 +56,9 @@ extension FlagStore {
         let merges = self.rules.mergesWaitingChanges
         let changes = effects.alterations(joiningSegments: merges)
         let origin = ChangeOrigin(of: effects, planned: planned)
-        guard !changes.isEmpty || origin.stopsIDs else { return ([], []) }
         let applied = effects.appliedChangeSet
+        var stop = NewStop(origin, making: changes, in: applied, of: organization, self)
+        guard !changes.isEmpty || stop != nil else { return ([], []) }
         let segments = changes.filter { $0.key.kind == .segment }.flatMap(\.value).map {
             (change: $0, dependents: self.unguardedUsers(of: $0.object, in: organization))
         }
@@ -78,8 +79,10 @@ extension FlagStore {
             guard let original = self.changeSets[organization, id],
                 let claims = merges ? waiting[id]?.joined : waiting[id]
             else { return nil }
-            guard let stored = original.yielding(to: origin) else {
-                return (id, self.conflict(withStop: applied, of: original))
+            var stored = original
+            if let stop {
+                guard let rest = stop.overruling(original) else { return (id, stop.conflict) }
+                stored = rest
             }
             let set = stored.set
             // An end that has come can no longer be moved.
@@ -157,6 +160,9 @@ extension FlagStore {
                 var conflict = change.conflict
                 conflict.isRollback = true
                 conflicts.append(conflict)
+            }
+            if conflicts.isEmpty, stop?.isEnded(by: rebased, claims, &merge.budget) == true {
+                return stop.map { (id, $0.conflict) }
             }
             if conflicts.isEmpty, rebased != original { merged.append(rebased) }
             return conflicts.min { ($0.revision, $0.subject) < ($1.revision, $1.subject) }

@@ -68,43 +68,42 @@ extension FlagStore {
             }
     }
 
-    /// The conflict of a waiting switch with a set that has turned all its IDs off; `nil` stands for one that is only planned.
-    func conflict(withStop stop: ChangeSet?, of stored: StoredChangeSet) -> ChangeConflict {
-        ChangeConflict(
-            kind: ChangedObject.Kind.flag.rawValue,
-            environment: stored.set.environments.first ?? "",
-            subject: stored.set.flags.first ?? "",
-            fields: [Flag.Field.targets.rawValue],
-            actor: stop?.author ?? "",
-            revision: stop?.revision ?? self.nextStamp.revision
-        )
-    }
-
-    /// The applied switches that have turned a flag off for somebody, or found it so, and that nobody has undone.
-    package func stops(of key: FlagKey, in place: EnvironmentID) -> [ChangeSet] {
-        let applied = self.changeSets(of: place.organization).filter { $0.state == .applied }
+    /// The applied switches that have turned flags off for somebody, or found them so, and that nobody has undone; the newest first.
+    package func stops(in organization: String) -> [ChangedObject: [ChangeSet]] {
+        let applied = self.changeSets(of: organization).filter { $0.state == .applied }
         let undone = Set(applied.map(\.undoes))
-        return applied.filter {
-            $0.intent?.isOn == false && $0.flags == [key.rawValue]
-                && $0.environments == [place.environment]
-                && undone.isDisjoint(with: [$0.id, $0.revision])
+        var stops: [ChangedObject: [ChangeSet]] = [:]
+        for set in applied
+        where set.intent?.isOn == false && undone.isDisjoint(with: [set.id, set.revision]) {
+            if let flag = set.switchedFlag { stops[flag, default: []].append(set) }
         }
+        return stops
     }
-}
 
-extension StoredChangeSet {
-    /// The set without the IDs that it would turn on, and that a change asks to turn off; `nil` if none is left.
-    func yielding(to origin: ChangeOrigin) -> StoredChangeSet? {
-        guard origin.stopsIDs, let stop = origin.intent, let own = self.set.intent, own.isOn,
-            self.parts.first?.object == origin.flag
-        else { return self }
-        var rest = self
-        rest.set.intent = own.without(users: Set(stop.users), companies: Set(stop.companies))
-        return rest.set.intent?.lists.isEmpty == true ? nil : rest
+    /// Those of one flag.
+    package func stops(of key: FlagKey, in place: EnvironmentID) -> [ChangeSet] {
+        self.stops(in: place.organization)[
+            ChangedObject(.flag, key.rawValue, in: place.environment)
+        ] ?? []
+    }
+
+    /// Those after which nothing has changed it, so that they are sure to hold; frequent writes ask for them.
+    package func lastStops(of flag: Flag, in place: EnvironmentID) -> [ChangeSet] {
+        let object = ChangedObject(.flag, flag.key.rawValue, in: place.environment)
+        return
+            (self.changeSets.sets[place.organization]?.values.filter {
+                $0.set.revision >= flag.revision && $0.set.state == .applied
+                    && $0.set.intent?.isOn == false && $0.set.switchedFlag == object
+            } ?? []).map(\.set).sorted { $0.revision > $1.revision }
     }
 }
 
 extension ChangeSet {
+    /// The flag of its intent.
+    var switchedFlag: ChangedObject? {
+        zip(self.flags, self.environments).map { ChangedObject(.flag, $0, in: $1) }.first
+    }
+
     /// The set without a long intent, which only its run needs.
     package var abridged: ChangeSet {
         var set = self

@@ -122,8 +122,15 @@ package struct SegmentReach {
         return lead
     }
 
+    /// Whether one of `giving` lists a value of a field.
+    package func lists(_ id: Value, of field: String) -> Bool {
+        self.giving.contains {
+            self.segments[$0]?.field == field && self.segments.lists(id, in: $0)
+        }
+    }
+
     /// The values of a field that its lists, rules and audience give the flag without a segment.
-    func values(of field: String) -> Set<Value> {
+    package func values(of field: String) -> Set<Value> {
         let rules = self.flag.targeting.rules.filter { self.flag.share(of: $0.serve) > .none }
         let clauses = rules.flatMap(\.clauses) + self.flag.rolloutAudience.clauses
         return self.testers(of: field).union(

@@ -24,7 +24,15 @@ extension ChangeRequest: ChangeSetRequest {
                 throw .invalid(.partsConflict(other + 1, index + 1, what))
             }
         }
-        return ChangeDraft(try self.changes.dividingLists(in: context), source: self.source)
+        let writes = try self.changes.dividingLists(in: context)
+        guard self.source == ChangeSet.listSource,
+            context.store.cluster.format >= FormatLevel.fifth, let place = writes.first?.part.place,
+            context.caller.authority.permits(.readFlags, in: place),
+            let patch = writes.patch({ context.store.segment(place, $0) })
+        else { return ChangeDraft(writes, source: self.source) }
+        var draft = ChangeDraft([], source: ChangeSet.listSource)
+        draft.patch = patch.parts(basedOn: nil)
+        return draft
     }
 }
 

@@ -159,6 +159,8 @@ package struct ChangeDraft: Sendable {
     package var intent: SwitchIntent?
     /// The proposal or schedule that the set replaces; needs format level 4.
     package var replaces = Revision.zero
+    /// Whether it copies whole lists, which have the results of the earlier schedules that could run.
+    let copiesLists: Bool
     /// Whether it only takes a feature from users; the rule that says so counts as no growth.
     var turnsOff = false
     /// Whether it is planned for a reader, who needs no right to make the changes.
@@ -166,8 +168,8 @@ package struct ChangeDraft: Sendable {
     /// Whether it only restores or copies one stored object, whose regular expressions need no budget.
     var repeatsOneObject = false
 
-    package init(_ writes: [WriteRequest], source: String = "") {
-        self.writes = writes
+    package init(_ writes: [WriteRequest], source: String = "", copiesLists: Bool = false) {
+        (self.writes, self.copiesLists) = (writes, copiesLists)
         self.source = source
     }
 }

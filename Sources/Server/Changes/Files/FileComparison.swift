@@ -28,6 +28,7 @@ struct FileComparison: Sendable {
     private let bypass: FileFailure?
     /// The searches for changes that others made after an export.
     private let searches: [HistorySearch]
+    private var withdrawn = WithdrawnIDs()
     /// The answer that follows from the files alone.
     private var answer: ChangeResponse
     /// As in `ChangeDraft`.
@@ -97,6 +98,14 @@ struct FileComparison: Sendable {
             revision: context.store.applied,
             state: self.plan.steps.isEmpty ? ChangeResponse.unchanged : ChangeResponse.planned
         )
+        if let source, !plan.request.overwrites {
+            self.withdrawn = WithdrawnIDs(
+                by: plan.steps.flatMap(\.stored).map(\.change),
+                from: source.name,
+                of: all.owner,
+                in: context.store
+            )
+        }
         if !plan.request.comparesOnly { try self.checkStops() }
         let doubts = source == nil ? found.warnings(aboutWriting: plan.changedObjects) : []
         self.describe(after: all.report + doubts, in: context)
@@ -104,7 +113,11 @@ struct FileComparison: Sendable {
 
     /// The changes.
     var draft: ChangeDraft {
-        var draft = ChangeDraft(self.plan.steps.flatMap(\.writes), source: FilePlan.source)
+        var draft = ChangeDraft(
+            self.plan.steps.flatMap(\.writes),
+            source: FilePlan.source,
+            copiesLists: true
+        )
         draft.sourceName = self.source?.name ?? ""
         draft.replaces = self.source?.replaced ?? .zero
         draft.reminders = self.reminders
@@ -112,7 +125,7 @@ struct FileComparison: Sendable {
         return draft
     }
 
-    /// Searches the history if the files are exports, and then plans a change set.
+    /// Searches the history for the edits of others that the files would take back, and then plans a change set.
     func prepare(
         _ planning: PlanningContext,
         in context: ServiceContext
@@ -122,14 +135,14 @@ struct FileComparison: Sendable {
             let answer = try await context.compute(for: self.owner, isPlan: true) {
                 self.comparison(in: planning)
             }
-            guard !self.searches.isEmpty else { return .answered(answer) }
+            guard self.readsHistory else { return .answered(answer) }
             return try await context.records(of: self.owner) { ledger in
-                .answered(Self.foretelling(self.searches, in: answer, ledger, planning))
+                .answered(self.foretelling(in: answer, ledger, planning))
             }
         }
-        if !self.searches.isEmpty {
+        if self.readsHistory {
             try await context.records(of: self.owner) { ledger throws(Status) in
-                try Self.run(self.searches, on: ledger, in: planning)
+                try self.search(ledger, in: planning)
             }
         }
         let amended = try self.source?.withoutSchedules(planning) ?? planning
@@ -205,6 +218,7 @@ struct FileComparison: Sendable {
             answer.warnings += plan.warnings.map(\.english)
         } catch {
             answer.warnings.append(Self.warning(of: error))
+            answer.warnings += self.reminders.sorted { $0.key < $1.key }.map(\.value.english)
             answer.warnings += ApplyWarnings.foreseen(
                 about: self.plan.steps,
                 from: self.plan.current
@@ -218,15 +232,14 @@ struct FileComparison: Sendable {
     }
 
     /// A comparison with a warning if applying would undo the changes of others, as far as the caller can read them.
-    private static func foretelling(
-        _ searches: [HistorySearch],
+    private func foretelling(
         in comparison: ChangeResponse,
         _ ledger: Ledger,
         _ context: PlanningContext
     ) -> ChangeResponse {
         var answer = comparison
         do throws(Status) {
-            try Self.run(searches, on: ledger, in: context)
+            try self.search(ledger, in: context)
         } catch {
             guard error.code == .failedPrecondition else { return answer }
             answer.warnings.insert(Self.warning(of: error), at: 0)
@@ -234,14 +247,13 @@ struct FileComparison: Sendable {
         return answer
     }
 
-    /// Refuses to undo the changes that others made after an export.
-    private static func run(
-        _ searches: [HistorySearch],
-        on ledger: Ledger,
-        in context: PlanningContext
-    ) throws(Status) {
+    private var readsHistory: Bool { !self.searches.isEmpty || !self.withdrawn.isEmpty }
+
+    /// Refuses to undo the changes that others made after an export, or to bring back an ID that they took out.
+    private func search(_ ledger: Ledger, in context: PlanningContext) throws(Status) {
+        try self.withdrawn.check(ledger, in: context.store)
         var room = ChangeLimits.fileHistoryRowsMax
-        for var search in searches {
+        for var search in self.searches {
             let sets = context.store.changeSets(of: search.next?.organization ?? "")
             while let request = search.next {
                 let environment = EnvironmentID(

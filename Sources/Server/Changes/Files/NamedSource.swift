@@ -221,7 +221,9 @@ struct NamedSource: Sendable {
         besides written: Set<ChangedObject>,
         in context: PlanningContext
     ) -> [(Revision, Phrase)] {
-        let adopted = self.merge.editedObjects.subtracting(written).sorted {
+        let adopted = self.merge.editedObjects.subtracting(written).filter {
+            self.merge.causes[$0] == nil
+        }.sorted {
             ($0.environment, $0.subject) < ($1.environment, $1.subject)
         }
         return adopted.flatMap { object in

@@ -56,8 +56,10 @@ struct ProtectedChanges: Sendable {
             about: wholes,
             in: context
         )
+        lazy var switches = context.store.stops(in: owner)
         for change in readable {
             let object = change.object
+            let isUnseen = { (set: ChangeSet) in set.revision > change.revision }
             let wanted = ObjectFields(change.after)
             let place = EnvironmentID(organization: owner, environment: object.environment)
             let mustStay = change.keepsStops(for: request, by: context.caller)
@@ -77,6 +79,7 @@ struct ProtectedChanges: Sendable {
                     to: try? FlagDefinition(document: change.after),
                     mustStay: mustStay
                 )
+                search.stops?.heed(switches[object, default: []].filter(isUnseen))
                 for row in earlier.rows(of: object) { search.stops?.take(row) }
                 search.scheduled = ScheduledElements(of: start.flag)
                 guard let flag = context.store.flag(place, start.flag.key) else { continue }
@@ -101,6 +104,9 @@ struct ProtectedChanges: Sendable {
                         mustStay: mustStay
                     )
                 else { continue }
+                stops.heed(
+                    context.store.confirmations(of: stops.whole.subject, in: place).filter(isUnseen)
+                )
                 for row in earlier.rows(of: stops.whole) { stops.take(row) }
                 self.segments[object] = stops
             }

@@ -58,6 +58,43 @@ extension ChangePlan {
         }
     }
 
+    /// Warns of the "offs" that overrides pass or that pass overrides, and names the colleague whose "off" ends.
+    mutating func checkEndedStops(leaving store: FlagStore, by actor: String) {
+        var seen: Set<ChangedObject> = []
+        for case .flag(let row) in self.effects
+        where seen.insert(
+            ChangedObject(.flag, row.after.key.rawValue, in: row.environment.environment)
+        ).inserted {
+            guard let before = row.before, let flag = store.flag(row.environment, before.key)?.flag
+            else { continue }
+            if before.targeting.overrides != flag.targeting.overrides {
+                self.warn(flag.warnings(aboutPlanOverridesSince: before))
+                let passed = flag.exceptions(passedSince: before)
+                if !passed.isEmpty {
+                    self.warn([.turnsOnStoppedIDs(flag.key, passed.phrase { $1 })])
+                }
+            }
+            guard seen.count <= ChangeImpact.flagsMax, self.source != ChangeSet.undoSource,
+                flag.enabled && !before.enabled || flag.targeting != before.targeting
+            else { continue }
+            lazy var shares = (old: FlagShares(before), new: FlagShares(flag))
+            let ended = self.before.lastStops(of: before, in: row.environment).first { set in
+                guard set.author != actor, let intent = set.intent else { return false }
+                return intent.isForEverybody
+                    ? flag.enabled
+                    : intent.conditions.contains {
+                        shares.old.excepts($0) && shares.new.ends($0, of: shares.old)
+                    }
+            }
+            guard let ended else { continue }
+            let warning = Phrase.endsStopOf(flag.key, ended.author, ended.id)
+            self.warn([
+                ended.reason.isEmpty
+                    ? warning : .withItsReason(warning, TextRules.abridged(ended.reason))
+            ])
+        }
+    }
+
     /// Warns of the fields in which a restored flag differs from the revision that was asked for.
     mutating func checkRestore(_ command: Command) {
         guard case .restoreFlag(let environment, let key, let wanted, let revision) = command,

@@ -47,9 +47,13 @@ extension ChangePlan {
             of: organization,
             in: context
         )
-        // A switch states whole lists, which would replace the results of a schedule that became possible again.
-        if draft.source == ChangeSet.switchSource, let skipped = outlook?.warnings.first,
-            draft.writes.contains(where: \.command.statesLists)
+        // Whole lists would replace the results of a schedule that became possible again.
+        let isSwitch =
+            draft.source == ChangeSet.switchSource
+            && draft.writes.contains(where: \.command.statesLists)
+        if let skipped = try isSwitch
+            ? outlook?.warnings.first
+            : context.skippedSchedule(replacedBy: draft, terms, of: organization)
         {
             throw Status(Refusal(code: .illegalTransition, message: .settleScheduleFirst(skipped)))
         }
@@ -112,6 +116,13 @@ extension ChangePlan {
             self.add(write, effects, needing: rights)
         }
 
+        // The state machine asks for no right where nothing changes, but such a decision overrules others.
+        if self.effects.isEmpty, self.at == nil,
+            let place = (draft.confirmation.first ?? draft.writes.first?.part)?.place,
+            !author.authority.permits(.release, in: place)
+        {
+            (self.confirmation, self.intent) = ([], nil)
+        }
         try context.checkStarts(in: self.effects, from: self.before, to: run.store)
         self.environmentToAsk = run.environmentToAsk
         self.at = schedule?.time(repeating: self.parts, of: organization, in: context)
@@ -230,6 +241,27 @@ extension PlanningContext {
             to: self.caller.authority
         ) { self.scheduledTime($0, of: organization) }
         return (self.with(store), warnings)
+    }
+
+    /// Names an earlier schedule that would fail now, if a draft copies one of its lists without its edits.
+    fileprivate func skippedSchedule(
+        replacedBy draft: ChangeDraft,
+        _ terms: ChangeTerms,
+        of organization: String
+    ) throws(Status) -> Phrase? {
+        guard draft.copiesLists, !terms.at.isEmpty else { return nil }
+        let earlier = try self.schedules(before: terms, of: organization, restating: draft.source)
+        let own = Claims(of: draft.writes.map(\.part)).joined
+        let shared = earlier.compactMap { stored in
+            own.sharedObject(with: Claims(of: stored.parts).joined, among: FlagPatch.lists).map {
+                (id: stored.set.id, object: $0)
+            }
+        }.filter { [.flag, .segment].contains($0.object.kind) }
+        guard !shared.isEmpty else { return nil }
+        let done = Set(try self.outlook(after: earlier, for: nil).sets.map(\.set.id))
+        return shared.first { !done.contains($0.id) }.map {
+            .replacesSkippedSet($0.id, $0.object.phrase)
+        }
     }
 
     /// The earlier flag that a command restores; `nil` for other commands, and without records.

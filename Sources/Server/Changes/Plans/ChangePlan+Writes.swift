@@ -13,6 +13,9 @@ extension ChangePlan {
     package init(writes: [WriteRequest], in context: PlanningContext) throws(Status) {
         self.init(of: writes.first?.command.organization ?? "", from: Outlook(context.shared))
         var store = context.store
+        if writes.count == 1 {
+            self.intent = RepeatedStop(writes[0], by: context.caller, in: store)?.intent
+        }
         for var write in writes {
             let rights = self.inspect(write, on: store, isOneOfMany: false, in: context)
             let command = write.command

@@ -220,6 +220,7 @@ extension ChangePlan {
         self.warn(self.effects.numberWarnings(since: before))
         if self.source == FilePlan.source { self.checkNewStops(leaving: after) }
         self.checkNamedIDs(leaving: after)
+        self.checkEndedStops(leaving: after, by: context.caller.actor)
         if asked.count == 1 { self.checkRestore(asked[0].command) }
         self.checkWaitingChanges(
             against: self.patch.isEmpty ? asked : self.patch,
@@ -283,7 +284,7 @@ extension ChangePlan {
                 in: organization,
                 at: context.now,
                 causedBy: effects,
-                since: others
+                since: self.replacedState?.store ?? others
             )
         }
         // An emergency waits for no further analysis; a restore can bring rules back that a schedule then fills.

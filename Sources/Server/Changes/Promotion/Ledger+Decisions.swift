@@ -171,7 +171,7 @@ extension Ledger {
     }
 
     /// The same, with the members of its document before and after each.
-    private func visitVersions(
+    func visitVersions(
         of flag: Flag,
         in place: EnvironmentID,
         _ visit: (ObjectRow, _ earlier: [String: Value], _ later: [String: Value]) -> Bool
@@ -193,7 +193,7 @@ extension FlagShares {
 }
 
 extension ObjectRow {
-    fileprivate func changes(_ fields: FieldSet<Flag.Field>) -> Bool {
+    func changes(_ fields: FieldSet<Flag.Field>) -> Bool {
         fields.inOrder.contains { self.before[$0.rawValue] != self.after[$0.rawValue] }
     }
 

@@ -22,7 +22,7 @@ struct Promotion {
     /// The flags that were asked for; others are only created if they are missing.
     let chosen: Set<FlagKey>
     let replacesSegments: Bool
-    var draft = ChangeDraft([], source: ChangeSet.promotionSource)
+    var draft = ChangeDraft([], source: ChangeSet.promotionSource, copiesLists: true)
     var visited: Set<ChangedObject> = []
     var replacedSegments: [String] = []
     /// The flags that it changes, as they are and as they will be.

@@ -19,6 +19,19 @@ extension Flag {
         }
     }
 
+    /// The IDs that a target of an earlier version turned off and an override now turns on, or the reverse.
+    func exceptions(passedSince before: Flag) -> [RecipientRow] {
+        let stops = FlagRanking(before).rows.filter { $0.list != nil && $0.share == .none }
+        guard !stops.isEmpty else { return [] }
+        let giving = FlagRanking(self).rows.filter { $0.list != nil && $0.share > .none }
+        return stops.compactMap { stop in
+            let ids = stop.ids.intersection(
+                giving.filter { $0.field == stop.field && $0.part != stop.part }.flatMap(\.ids)
+            )
+            return ids.isEmpty ? nil : stop.keeping(ids.contains)
+        }.recipientRows(of: before)
+    }
+
     /// The rows that go before those which it has gained since an earlier version, and decide otherwise for some of their users.
     func rows(stayingSince before: Flag) -> [RecipientRow] {
         let (rows, known) = (self.recipientRows, Set(before.recipientRows.flatMap(\.singles)))

@@ -44,6 +44,18 @@ extension RankedRow {
     }
 }
 
+extension SwitchIntent {
+    /// The stops in which a flag can store it, if it turns that off.
+    var stops: [FlagStop] {
+        guard !self.isForEverybody else { return [.disabled] }
+        return self.lists.flatMap { level, ids in
+            ids.flatMap {
+                [FlagStop.id($0, field: level.attribute), .override(level, subject: $0)]
+            }
+        } + (self.exception.map { [.group($0.clauses.key)] } ?? [])
+    }
+}
+
 extension Flag {
     /// Its stops, each with the name that its place has in `ObjectFields`.
     var stops: [FlagStop: String] {

@@ -101,30 +101,42 @@ struct ListWarnings {
         guard self.store.segment(self.place, key)?.definition.field == Flag.targetingKeyName else {
             return [named, others].compactMap(\.self)
         }
-        let companies = [others, self.laterPass(of: key, in: name, reach)].compactMap(\.self)
+        let companies = [others].compactMap(\.self) + self.laterPasses(of: key, in: name, reach)
         return [named].compactMap(\.self) + companies.map { .putSegmentFirst($0) }
     }
 
-    /// Names the waiting switches that will put companies ahead of a blocklist.
-    private func laterPass(of key: String, in name: FlagKey, _ reach: SegmentReach) -> Phrase? {
+    /// Names the waiting switches and overrides that will put companies ahead of a blocklist.
+    private func laterPasses(of key: String, in name: FlagKey, _ reach: SegmentReach) -> [Phrase] {
         let object = ChangedObject(.flag, name.rawValue, in: self.place.environment)
-        let starts = self.store.changeSets(changing: object, of: self.place.organization).filter {
-            $0.intent?.addsUsers == true
+        let owner = self.place.organization
+        guard let flag = self.store.flag(self.place, name)?.flag else { return [] }
+        var result = flag
+        var named: [(set: Revision, ids: [String])] = []
+        var switched: Set<String> = []
+        for set in self.store.changeSets(changing: object, of: owner) {
+            if let intent = set.intent, intent.addsUsers {
+                named.append((set.id, intent.companies))
+                switched.formUnion(intent.companies)
+            }
+            guard set.source.isEmpty else { continue }
+            let parts =
+                self.store.changeSet(set.id, of: owner)?.parts.filter { $0.object == object } ?? []
+            for case .setOverride(_, _, let override) in parts.flatMap(\.command.singleChanges)
+            where override.level < .user && flag.isOn(override.variation) {
+                named.append((set.id, [override.subject]))
+                result.override([override.subject], at: override.level, with: override.variation)
+            }
         }
-        let all = SwitchIntent(
-            isOn: true,
-            companies: Set(starts.flatMap { $0.intent?.companies ?? [] }).sorted()
-        )
-        guard !all.companies.isEmpty,
-            let result = self.store.flag(self.place, name)?.flag.switched(by: all)
-        else { return nil }
+        guard named.contains(where: { !$0.ids.isEmpty }) else { return [] }
+        result =
+            result.switched(by: SwitchIntent(isOn: true, companies: switched.sorted())) ?? result
         let ids = SegmentReach(of: result, in: self.segments).others(passing: key).subtracting(
             reach.others(passing: key)
         )
-        let sets = starts.filter {
-            $0.intent?.companies.contains { ids.contains(.string($0)) } == true
-        }
-        return ids.names.map { .othersWillPass(sets.shortList(\.id.description), name, $0, key) }
+        let sets = Set(named.filter { $0.ids.contains { ids.contains(.string($0)) } }.map(\.set))
+            .sorted()
+        return ids.names.map { [.othersWillPass(sets.shortList(\.description), name, $0, key)] }
+            ?? []
     }
 
     /// The blocked IDs that a switch names, and the scheduled block that it goes ahead of.

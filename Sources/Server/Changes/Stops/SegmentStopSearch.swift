@@ -18,6 +18,10 @@ struct SegmentStopSearch: Sendable {
     private let mustStay: @Sendable (ObjectRow) -> Bool
     /// The entries whose origin is not known yet.
     private var open: [Edit: Set<Value>] = [:]
+    /// The last revisions at which people have asked for entries that the segment had already.
+    private var asked: [Edit: [Value: Revision]] = [:]
+    /// Those of `found` that stay only for that reason.
+    private var repeated: Set<Value> = []
 
     /// `nil` if the other version has all exclusions, and all members of a segment for which a flag is off.
     ///
@@ -65,6 +69,20 @@ struct SegmentStopSearch: Sendable {
         if !entries.isEmpty { self.open[edit, default: []].formUnion(entries) }
     }
 
+    /// Takes the sets that have confirmed its IDs, before any row.
+    mutating func heed(_ sets: [ChangeSet]) {
+        for set in sets {
+            for (edit, ids) in [
+                (Edit.added, set.confirmedIDs), (.excluded, set.confirmedExclusions),
+            ] {
+                self.asked[edit, default: [:]].merge(
+                    ids.map { (Value.string($0), set.revision) },
+                    uniquingKeysWith: max
+                )
+            }
+        }
+    }
+
     var isOpen: Bool { !self.open.isEmpty }
 
     /// Takes the next older change of the whole segment.
@@ -76,10 +94,18 @@ struct SegmentStopSearch: Sendable {
                 .subtracting(edit.entries(of: without))
             guard !edited.isEmpty else { continue }
             self.open[edit] = edited.count < entries.count ? entries.subtracting(edited) : nil
+            var (staying, revision) = (edited, row.revision)
             // The first entries of a segment are its definition.
-            guard without != .null, self.mustStay(row) else { continue }
-            self.found[edit, default: ([], row.revision)].entries += edit.entries(of: with)
-                .filter(edited.contains)
+            if without == .null || !self.mustStay(row) {
+                let later = self.asked[edit, default: [:]].filter {
+                    $1 > row.revision && edited.contains($0)
+                }
+                guard let last = later.values.max() else { continue }
+                (staying, revision) = (Set(later.keys), last)
+                self.repeated.formUnion(staying)
+            }
+            self.found[edit, default: ([], revision)].entries += edit.entries(of: with)
+                .filter(staying.contains)
         }
     }
 
@@ -107,7 +133,8 @@ struct SegmentStopSearch: Sendable {
     mutating func leave(_ sent: SentElements?) {
         for (edit, found) in self.found {
             let entries = found.entries.filter {
-                (sent?.contains($0, in: edit.list.rawValue) == true) == (edit == .removed)
+                self.repeated.contains($0)
+                    || (sent?.contains($0, in: edit.list.rawValue) == true) == (edit == .removed)
             }
             self.found[edit] = entries.isEmpty ? nil : (entries, found.revision)
         }

@@ -20,6 +20,10 @@ struct StopSearch: Sendable {
     /// The stops that must stay.
     private(set) var found: [FlagStop: Origin] = [:]
     private let mustStay: @Sendable (ObjectRow) -> Bool
+    /// The last revisions at which people have asked for stops, which no row shows if the flag had them already.
+    private var asked: [FlagStop: Revision] = [:]
+    /// Those of `found` that stay only for that reason.
+    private var repeated: Set<FlagStop> = []
     /// The members of the flag before the rows so far.
     private var members: [String: Value]
     /// The stops whose origin is not known yet.
@@ -48,6 +52,15 @@ struct StopSearch: Sendable {
 
     var isOpen: Bool { !self.open.isEmpty }
 
+    /// Takes the switches that have turned the flag off, before any row.
+    mutating func heed(_ sets: [ChangeSet]) {
+        for set in sets {
+            for stop in set.intent?.stops ?? [] {
+                self.asked[stop] = max(set.firstRevision, self.asked[stop] ?? .zero)
+            }
+        }
+    }
+
     /// The segments that the rules among the found stops name, each with the revision of its stop.
     var segments: [(key: String, revision: Revision)] {
         self.present.targeting.rules.flatMap { rule -> [(String, Revision)] in
@@ -63,7 +76,8 @@ struct StopSearch: Sendable {
     mutating func leave(_ sent: SentElements) {
         for row in FlagRanking(self.present).rows {
             for (stop, element) in zip(row.stops, row.elements)
-            where self.found[stop] != nil && sent.contains(element) {
+            where self.found[stop] != nil && !self.repeated.contains(stop) && sent.contains(element)
+            {
                 self.found[stop] = nil
             }
         }
@@ -80,15 +94,16 @@ struct StopSearch: Sendable {
     mutating func finish() {
         guard let row = self.change.take() else { return }
         let changed = row.before.fields.filter { Self.fields.contains($0.key) }
-        guard self.isOpen, !changed.isEmpty else { return }
+        guard self.isOpen, !changed.isEmpty || row.before == .null else { return }
         self.members.merge(changed) { $1 }
         guard let flag = try? Flag(members: self.members) else {
             self.open = [:]
             return
         }
-        let earlier = flag.stops
-        // The archive and a rollback have their own ways back.
-        let isChosen = ![.archive, .rollback, .emergencyRollback].contains(row.action)
+        let earlier = row.before == .null ? [:] : flag.stops
+        // The archive and a rollback have their own ways back, and the first state of a flag is its definition.
+        let isChosen =
+            row.before != .null && ![.archive, .rollback, .emergencyRollback].contains(row.action)
         // Another off variation changes the side of a list, and the value of nobody in it.
         let editsLists = [Flag.Field.overrides, .targets, .rules].contains {
             changed[$0.rawValue] != nil
@@ -106,6 +121,9 @@ struct StopSearch: Sendable {
             self.open[stop] = nil
             if self.mustStay(row), stop.isState ? isChosen : editsLists {
                 self.found[stop] = (name, row.revision)
+            } else if let revision = self.asked[stop], revision > row.revision {
+                self.found[stop] = (name, revision)
+                self.repeated.insert(stop)
             }
         }
     }

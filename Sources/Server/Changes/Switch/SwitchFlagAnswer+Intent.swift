@@ -38,18 +38,13 @@ extension SwitchFlagRequest {
 }
 
 extension PlanningContext {
-    /// Whether the caller's "off", which changes nothing, overrules a waiting switch, or can repeat that of somebody else and is not recorded yet.
+    /// Whether the caller's "off", which changes nothing, overrules a waiting set, or can repeat that of somebody else and is not recorded yet.
     func isNewDecision(_ intent: SwitchIntent, about flag: Flag, in place: EnvironmentID) -> Bool {
-        let object = ChangedObject(.flag, flag.key.rawValue, in: place.environment)
-        let (users, companies) = (Set(intent.users), Set(intent.companies))
-        let waiting = self.store.changeSets(changing: object, of: place.organization).compactMap(
-            \.intent
-        )
-        if waiting.contains(where: {
-            $0.isOn && $0.without(users: users, companies: companies) != $0
-        }) {
-            return true
-        }
+        var origin = ChangeOrigin()
+        origin.intent = intent
+        origin.flag = ChangedObject(.flag, flag.key.rawValue, in: place.environment)
+        let overruled = self.store.consequences(in: place.organization, of: [], planned: origin)
+        guard overruled.conflicts.isEmpty, overruled.merged.isEmpty else { return true }
         let (actor, stops) = (self.caller.actor, self.store.stops(of: flag.key, in: place))
         return (flag.updatedBy != actor || stops.contains { $0.author != actor })
             && !stops.contains {

@@ -18,9 +18,9 @@ extension SwitchWording {
                 warnings[id] = .turnsOnLater(id, self.flag.key, stop)
             }
             let shares = FlagShares(result)
-            let ended = repeated.filter {
-                !shares.excepts($0) || shares.share(of: $0) > present.share(of: $0)
-            }.map(RecipientRow.init(excepting:))
+            let ended = repeated.filter { shares.ends($0, of: present) }.map(
+                RecipientRow.init(excepting:)
+            )
             if !ended.isEmpty { warnings[id] = .endsExceptionLater(id, self.list(ended), stop) }
         }
         return warnings

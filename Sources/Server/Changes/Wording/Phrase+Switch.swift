@@ -185,6 +185,18 @@ extension Phrase {
         es:
             "la propuesta {0} aún encenderá el flag {1} cuando se apruebe; para detenerlo: {2}"
     )
+    static let turnsOnStoppedIDs = Phrase(
+        en: "flag {0} was turned off for {1}, and this turns it on for them",
+        es: "el flag {0} estaba apagado para {1}, y esto lo enciende para ellos"
+    )
+    static let endsStopOf = Phrase(
+        en: "this ends the \"off\" of flag {0} that {1} asked for in change set {2}",
+        es: "esto termina el apagado del flag {0} que {1} pidió en el conjunto de cambios {2}"
+    )
+    static let withItsReason = Phrase(
+        en: "{0}, with the reason: {1}",
+        es: "{0}, con el motivo: {1}"
+    )
     static let wasOffAlready = Phrase(
         en: "flag {0} was off already for {1}",
         es: "el flag {0} ya estaba apagado para {1}"
@@ -361,6 +373,12 @@ extension Phrase {
             "flag {0} was not changed: the company would also get it where {1} keeps it off; to give the flag to all its users, run 'bandera flag override set {2} {3} --for company={4} -e {5}'",
         es:
             "el flag {0} no cambió: la empresa también lo recibiría donde {1} lo mantiene apagado; para dar el flag a todos sus usuarios, ejecuta 'bandera flag override set {2} {3} --for company={4} -e {5}'"
+    )
+    static let replacesSkippedSet = Phrase(
+        en:
+            "change set {0} changes {1} first, but would fail now: if it runs after all, this would take its edits back",
+        es:
+            "el conjunto de cambios {0} cambia {1} antes, pero ahora fallaría: si al final se ejecuta, esto revertiría sus ediciones"
     )
     static let settleScheduleFirst = Phrase(
         en: "{0}; cancel that change set, or take it over first",

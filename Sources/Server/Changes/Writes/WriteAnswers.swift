@@ -22,7 +22,9 @@ extension ChangesFeature {
             !write.hasCostlyPlan(in: context.store), !write.isOfLongList(in: context.store)
         else { return nil }
         let work = context.store.work(applying: write.command)
-        guard work <= FlagsLimits.loopWorkMax, write.repeatedStop(in: context.store) == nil else {
+        guard work <= FlagsLimits.loopWorkMax,
+            RepeatedStop(write, by: context.caller, in: context.store) == nil
+        else {
             return nil
         }
         try self.validate(write, in: context.store)
@@ -76,19 +78,14 @@ extension ChangesFeature {
                 at: try await context.commit(write, work: work, answer: planned.response)
             )
         }
-        guard !response.isReplayed else { return response }
-        let overruled = await self.confirm(write, in: context)
-        response.warnings += overruled.filter { !response.warnings.contains($0) }
+        guard !response.isReplayed, !write.isDryRun,
+            let stop = RepeatedStop(write, by: context.caller, in: store)
+        else { return response }
+        let confirmation = try await context.host.compute(write.workload) { () throws(Status) in
+            stop.confirmation(in: planning)
+        }
+        if let confirmation { _ = try await context.commit(confirmation, answer: nil) }
         return response
-    }
-
-    /// Records an "off" that a write has only repeated, and returns the warnings about the sets that it overrules.
-    private func confirm(_ write: WriteRequest, in context: ServiceContext) async -> [String] {
-        // The write has succeeded, and the right to set an override is not that to switch the flag.
-        guard let stop = write.repeatedStop(in: context.store),
-            let preparation = try? await stop.prepare(in: context)
-        else { return [] }
-        return (try? await self.commit(preparation, in: context))?.warnings ?? []
     }
 
     /// Makes the write of a long list; `nil` unless that needs a change set.

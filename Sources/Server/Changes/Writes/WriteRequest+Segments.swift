@@ -1,7 +1,8 @@
 internal import BanderaClientProtocol
+internal import BanderaReleases
 internal import BanderaWire
 internal import FlagStore
-internal import Flags
+package import Flags
 internal import Service
 
 /// A write of a segment is one of the whole list, however many segments store that.
@@ -102,6 +103,31 @@ extension SegmentDefinition {
 }
 
 extension [WriteRequest] {
+    /// The patch with their result, if they edit the present version of one segment, and only its IDs.
+    package func patch(_ lookup: (String) -> Segment?) -> SegmentPatch? {
+        guard let place = self.first?.part.place else { return nil }
+        let stated = self.compactMap { write -> SegmentDefinition? in
+            if case .putSegment(place, let segment) = write.command { segment } else { nil }
+        }
+        guard stated.count == self.count, let root = lookup(stated[0].wholeKey)?.definition else {
+            return nil
+        }
+        let stored = stated.compactMap { lookup($0.key)?.definition }
+        func new(
+            _ list: KeyPath<SegmentDefinition, [String]>,
+            in later: [SegmentDefinition],
+            since earlier: [SegmentDefinition]
+        ) -> [String] {
+            let known = IDSet(earlier.flatMap { $0[keyPath: list] })
+            return later.flatMap { $0[keyPath: list] }.filter { !known.contains($0) }
+        }
+        var patch = SegmentPatch(environment: place, key: root.key, attribute: root.attribute)
+        patch.added = new(\.included, in: stated, since: stored)
+        patch.removed = new(\.included, in: stored, since: stated)
+        patch.excluded = new(\.excluded, in: stated, since: stored)
+        return patch.count > 0 && (try? patch.changes(lookup)) == self.map(\.part) ? patch : nil
+    }
+
     /// The writes with those that store each long list, unless the caller has written its parts.
     func dividingLists(in context: PlanningContext) throws(Status) -> [WriteRequest] {
         let objects = Set(self.lazy.map(\.part.object).filter { $0.kind == .segment })

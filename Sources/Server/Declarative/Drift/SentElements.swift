@@ -1,6 +1,7 @@
 internal import BanderaClientProtocol
 internal import BanderaReleases
 package import Flags
+internal import Merging
 
 /// The elements of an object in the last files of its source, and in those that still wait.
 package struct SentElements: Sendable {
@@ -9,7 +10,7 @@ package struct SentElements: Sendable {
     package let isComplete: Bool
     /// The revision at which files have last changed one of them, if it was read from the state.
     package let revision: Revision
-    private let record: SourceRecord
+    private var record: SourceRecord
     /// The key and the content of each element, by the name of its list.
     private var lists: [String: Set<String>] = [:]
 
@@ -22,6 +23,31 @@ package struct SentElements: Sendable {
                 record.versions(of: name).flatMap(\.entries).map { $0.key + $0.content }
             )
         }
+    }
+
+    /// Those that no waiting set is still to add or remove.
+    package var settled: SentElements {
+        var elements = self
+        for name in self.lists.keys {
+            for version in self.record.versions(of: name) {
+                elements.lists[name]?.formIntersection(version.entries.map { $0.key + $0.content })
+            }
+        }
+        for key in self.record.sets.keys { elements.record.hashes[key] = nil }
+        return elements
+    }
+
+    /// Whether a flag may lack one of their targets, overrides, rules or entries of the audience.
+    package func hasRecipients(lackingIn flag: Flag) -> Bool {
+        let fields = ObjectFields(flag.definition.document)
+        let own = SentElements(SourceRecord(source: self.source, fields, after: nil), of: .flag)
+        return FlagMerge.recipientFields.inOrder.map(\.rawValue).contains {
+            self.lists[$0]?.isSubset(of: own.lists[$0] ?? []) == false
+        }
+            // The keys of overrides are hashes.
+            || self.record.hashes.contains {
+                Flag.Field(rawValue: $0) == nil && own.record.hashes[$0] != $1
+            }
     }
 
     /// Whether they have a flag at 0 %.

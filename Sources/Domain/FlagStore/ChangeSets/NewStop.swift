@@ -1,0 +1,96 @@
+internal import BanderaReleases
+internal import Flags
+internal import Merging
+
+/// An "off" that somebody asks for now, which decides even where it changes nothing and no merge can see it.
+struct NewStop {
+    private let intent: SwitchIntent
+    private let object: ChangedObject
+    private let before: Flag
+    private let after: Flag
+    /// Those of its conditions for which the flag was off already.
+    private lazy var repeated = self.intent.conditions.filter(FlagShares(self.before).excepts)
+    private lazy var shares = FlagShares(self.after)
+    /// That of the sets which it stops.
+    let conflict: ChangeConflict
+
+    /// `nil` for other changes.
+    ///
+    /// - Parameter set: `nil` if it is only planned.
+    init?(
+        _ origin: ChangeOrigin,
+        making changes: [ChangedObject: [Alteration]],
+        in set: ChangeSet?,
+        of organization: String,
+        _ store: FlagStore
+    ) {
+        guard !origin.isScheduled, origin.succession == nil, let intent = origin.intent,
+            !intent.isOn, let object = origin.flag,
+            case let place = EnvironmentID(
+                organization: organization,
+                environment: object.environment
+            ),
+            let flag = store.flag(place, FlagKey(object.subject))?.flag
+        else { return nil }
+        (self.intent, self.object) = (intent, object)
+        self.before = changes[object]?.first?.row?.before ?? flag
+        self.after = changes[object]?.last?.row?.after ?? flag
+        self.conflict = ChangeConflict(
+            kind: object.kind.rawValue,
+            environment: object.environment,
+            subject: object.subject,
+            fields: [(intent.isForEverybody ? Flag.Field.enabled : .targets).rawValue],
+            actor: set?.author ?? "",
+            revision: set?.revision ?? store.nextStamp.revision
+        )
+    }
+
+    /// A waiting switch without the IDs that this turns off; `nil` if none is left.
+    func overruling(_ stored: StoredChangeSet) -> StoredChangeSet? {
+        guard let own = stored.set.intent, own.isOn, stored.parts.first?.object == self.object
+        else { return stored }
+        var rest = stored
+        rest.set.intent = own.without(
+            users: Set(self.intent.users),
+            companies: Set(self.intent.companies)
+        )
+        return rest.set.intent?.lists.isEmpty == true ? nil : rest
+    }
+
+    /// Whether a waiting set would end what it has only repeated.
+    mutating func isEnded(
+        by stored: StoredChangeSet,
+        _ claims: Claims,
+        _ budget: inout MergeBudget
+    ) -> Bool {
+        guard let claim = claims.objects[self.object] else { return false }
+        guard !self.intent.isForEverybody else {
+            return !self.before.enabled
+                && (stored.set.intent?.addsUsers
+                    ?? (claim.stated.contains(.enabled) && self.result(of: stored).enabled))
+        }
+        guard stored.set.intent == nil, !self.repeated.isEmpty else { return false }
+        let places = claim.overrides.intersection(
+            self.intent.lists.flatMap { level, ids in
+                ids.map { Override.Place(level: level, subject: $0) }
+            }
+        )
+        guard !places.isEmpty || !claim.stated.isDisjoint(with: [.targets, .rules]) else {
+            return false
+        }
+        guard budget.spend(on: self.after) else { return true }
+        let result = self.result(of: stored)
+        let (old, new) = (self.shares, FlagShares(result))
+        return self.repeated.contains { new.ends($0, of: old) }
+            || result.targeting.overrides.contains {
+                $0.isLocked && result.isOn($0.variation) && places.contains($0.place)
+            }
+    }
+
+    private func result(of stored: StoredChangeSet) -> Flag {
+        var flag = self.after
+        let parts = stored.parts.filter { $0.object == self.object }
+        for case .restoreFlag(_, _, let past, _) in parts.map(\.command) { flag.definition = past }
+        return flag.stating(parts, of: stored.set)
+    }
+}
