@@ -83,4 +83,25 @@ struct TimedAccessTests {
         try self.admin.run("flag on pay")
         #expect(try !self.gets("ana", after: 2))
     }
+
+    @Test func theEditorSchedulesTheSameRemovalAsTheList() throws {
+        try self.admin.run("segment add beta eva zoe")
+        let page = try self.panel.visit("\(Visitor.home)/segments/beta").text
+        let base = try #require(page.firstMatch(of: /name="_base" value="([^"]*)"/)).1
+        let first = try self.panel.visit(
+            "\(Visitor.home)/do/segment-save",
+            ["key": "beta", "included": "ana", "_base": String(base)]
+        )
+        let saved = try self.panel.send(
+            "segment-save",
+            first,
+            with: ["_when": "later", "_at": try self.time(in: 2)]
+        )
+        #expect(saved.text.contains("Change scheduled"))
+        try self.admin.run("segment remove beta eva")
+        #expect(
+            try self.admin.command("segment add beta eva").error.contains("only for its other IDs")
+        )
+        #expect(try self.gets("eva", after: 2) && !self.gets("zoe", after: 0))
+    }
 }

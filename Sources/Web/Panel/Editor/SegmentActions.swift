@@ -51,6 +51,12 @@ struct SegmentSaveAction: PanelAction {
             ),
             destination: { _ in self.link(.segments, key) }
         )
+        // It then meets the edits of colleagues ID by ID, as one of the list's dialog does.
+        if change.writes.patch(self.storedSegment) != nil {
+            var request = self.changeSet(of: change.writes)
+            request?.source = ChangeSet.listSource
+            change.request = request
+        }
         change.sentences = draft.rules.map { ("rule", self.flagWords.clauses($0)) }
         return change
     }
