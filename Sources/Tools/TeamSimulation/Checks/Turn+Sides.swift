@@ -46,6 +46,9 @@ extension Turn {
         for stop in self.journal.stops.ended(by: self) {
             self.expect(false, .staysOff, "files or a promotion ended \(stop)")
         }
+        for stop in self.journal.stops.overtaken(by: self) {
+            self.expect(false, .staysOff, "an older change set ended the \"off\" of \(stop)")
+        }
         self.checkFiles()
     }
 

@@ -24,6 +24,36 @@ struct StopJournal {
     private static let users = 0..<9
 
     private var stops: Set<Stop> = []
+    /// The last step that has asked for each "off" that still holds, by its user or company; an empty name is the whole flag.
+    private var asked: [FlagID: [String: Int]] = [:]
+
+    /// The "offs" that a turn has ended with change sets from before them, whether or not the flag was off already then.
+    func overtaken(by turn: Turn) -> [String] {
+        let ran = turn.ran
+        guard turn.call?.isApproval ?? true, !ran.isEmpty,
+            ran.allSatisfy({ turn.before.changeSet($0.id) != nil })
+        else { return [] }
+        return turn.edited.flatMap { id -> [String] in
+            guard let old = turn.before.flag(id), let new = turn.after.flag(id),
+                (old.onVariation, old.offVariation) == (new.onVariation, new.offVariation)
+            else { return [] }
+            return self.asked[id, default: [:]].filter { name, step in
+                !new.isOff(for: name) && ran.allSatisfy { $0.request.step < step }
+            }.map { "\(id) for \($0.key.isEmpty ? "everybody" : $0.key) of step \($0.value)" }
+                .sorted()
+        }
+    }
+
+    private mutating func noteRequests(_ turn: Turn) {
+        if let call = turn.done, let id = call.flag {
+            for name in call.stoppedNames { self.asked[id, default: [:]][name] = turn.step }
+        }
+        for (id, names) in self.asked {
+            self.asked[id] = turn.after.flag(id).map { flag in
+                names.filter { flag.isOff(for: $0.key) }
+            }
+        }
+    }
 
     /// The stops that the files and promotions of a turn have ended.
     func ended(by turn: Turn) -> [Stop] {
@@ -34,6 +64,7 @@ struct StopJournal {
     }
 
     mutating func note(_ turn: Turn) {
+        self.noteRequests(turn)
         guard turn.after.store.applied != turn.before.store.applied else { return }
         let isCopy = turn.onlyCopies
         self.stops = self.stops.filter {
@@ -109,12 +140,7 @@ extension Observation {
         let user = Population.users[stop.user].targetingKey
         switch stop.means {
         case .exception(let id, let name):
-            guard let flag = self.flag(id) else { return false }
-            let lists =
-                flag.targeting.targets.map { ($0.variation, $0.values) }
-                + flag.targeting.overrides.map { ($0.variation, [$0.subject]) }
-            return lists.contains { !flag.isOn($0) && $1.contains(name) }
-                || flag.stopClauses.contains { $0.texts.contains(name) }
+            return self.flag(id)?.excepts(name) == true
         case .blocklist(let id, let key):
             guard let segment = self.segment(key, in: id.name) else { return false }
             return segment.included.contains(user) && !segment.excluded.contains(user)
@@ -146,7 +172,36 @@ extension Observation {
     }
 }
 
+extension Call {
+    /// The users and companies for which it asks for an "off"; an empty name stands for the whole flag.
+    fileprivate var stoppedNames: [String] {
+        switch self.operation {
+        case .switchFlag where self.isStop:
+            self.body.fields.count == 1 ? [""] : self.switchedIDs?.sorted() ?? []
+        case .setOverride where self.body["variation"] == "off" && self.body["level"] != "plan":
+            self.body["locked"] == true ? [] : [self.body["subject"].text]
+        default: []
+        }
+    }
+}
+
 extension Flag {
+    /// Whether a list or a rule that is off names a user or a company.
+    fileprivate func excepts(_ name: String) -> Bool {
+        let lists =
+            self.targeting.targets.map { ($0.variation, $0.values) }
+            + self.targeting.overrides.map { ($0.variation, [$0.subject]) }
+        return lists.contains { !self.isOn($0) && $1.contains(name) }
+            || self.stopClauses.contains { $0.texts.contains(name) }
+    }
+
+    /// The same, unless an override for that name is on; without a name, whether it is disabled.
+    fileprivate func isOff(for name: String) -> Bool {
+        guard !name.isEmpty else { return !self.enabled }
+        return self.excepts(name)
+            && !self.targeting.overrides.contains { $0.subject == name && self.isOn($0.variation) }
+    }
+
     /// The clauses of its own rules that keep users from it.
     fileprivate var stopClauses: [Clause] {
         FlagGroups(self).ownRules.filter { self.share(of: $0.serve) == .none }.flatMap(\.clauses)

@@ -93,13 +93,17 @@ extension Team {
                 ["on": true], ["on": true], ["on": false], ["on": false],
                 ["on": false, "remove_exception": true],
             ])
-            let call = Call(
-                .switchFlag,
-                "POST",
-                "\(id.path)/switch",
-                .object(of: whom.fields.merging(side.fields) { $1 }),
-                flag: id
-            )
+            let body = Value.object(of: whom.fields.merging(side.fields) { $1 })
+            let call =
+                self.chance(20)
+                ? Call(
+                    .setOverride,
+                    "PUT",
+                    "\(id.path)/overrides",
+                    self.override().setting("locked", to: false),
+                    flag: id
+                )
+                : Call(.switchFlag, "POST", "\(id.path)/switch", body, flag: id)
             return isGuarded ? call.adding("proposal") : call
         }
         let set =

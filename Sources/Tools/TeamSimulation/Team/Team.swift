@@ -24,6 +24,8 @@ final class Team {
     var queue: [Call] = []
     private var random: SplitMix64
     private var operations: [Operation] = []
+    /// Whether a day passes after the queue, in which a release can take its next step.
+    private var mustWait = false
     /// The author of the last call.
     private var lastToken = Roster.operatorID
     /// Whether its list is so long that a few IDs decide whether it is stored in parts.
@@ -59,6 +61,7 @@ final class Team {
 
     private func action() -> Step.Action {
         guard self.queue.isEmpty else { return .call(self.queue.removeFirst()) }
+        if exchange(&self.mustWait, with: false) { return .wait(hours: 24) }
         if self.chance(60), let call = self.suggestedCall(by: self.lastToken) { return .call(call) }
         if self.chance(7) { return .wait(hours: self.pick([1, 1, 2, 24, 168])) }
         if self.chance(1) {
@@ -79,6 +82,7 @@ final class Team {
                 self.queue.append(
                     Call(.revokeToken, "DELETE", "\(Self.organizationPath)/tokens/\(call.token)")
                 )
+                self.mustWait = call.operation == .startRelease
             }
             guard call.operation.canWait else { return .call(call) }
             let isGuarded =
