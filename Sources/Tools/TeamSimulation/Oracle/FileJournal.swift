@@ -19,9 +19,9 @@ struct FileJournal {
         /// Follows the plans from the last entry, `old`, to this one.
         mutating func notePlans(of id: FlagID, since old: Base?, _ turn: Turn) {
             let present = turn.before.flag(id)?.mainPlans
-            // Git can return to plans whose schedule still waits.
+            // Git can commit plans that its own schedule is still to set.
             let isAwaited =
-                old?.earlierPlans.contains(self.entry.plans) == true
+                old?.earlierPlans.isEmpty == false
                 && turn.answer?.awaitsSchedule(of: .plans, in: id) == true
             if let old, old.entry.plans == self.entry.plans {
                 (self.earlierPlans, self.isPending) = (old.earlierPlans, old.isPending)
