@@ -44,6 +44,12 @@ struct WithdrawnIDTests {
         try self.admin.command("apply -f - --source git \(option)", input: self.file(fields))
     }
 
+    private func refusal(_ file: String) throws -> String {
+        let outcome = try self.admin.outcome("apply -f - --source git", input: file)
+        #expect(outcome.status != 0)
+        return outcome.error
+    }
+
     private func edit(_ command: String) throws {
         let parts = command.split(separator: "|").map(String.init)
         try self.admin.command(parts[0], Array(parts.dropFirst()))
@@ -97,5 +103,70 @@ struct WithdrawnIDTests {
         try self.commit(Self.cases[0][0], "--propose")
         try self.commit(Self.cases[0][2])
         #expect(try self.gets("c1"))
+    }
+
+    @Test(arguments: ["undo --yes", "flag rollback pay --to REVISION --yes"])
+    func aCustomerThatWasTakenBackStaysOutOfTheNextEdit(command: String) throws {
+        try self.commit("rules: ['p: company in c2 -> on']")
+        let revision = try self.admin.run("flag get pay")["revision"]
+        try self.commit("rules: ['p: company in c2, c1 -> on']")
+        try self.admin.run(command.replacing("REVISION", with: "\(revision)"))
+        #expect(
+            try self.refusal(self.file("rules: ['p: company in c2, c1, c3 -> on']")).contains(
+                #""c1""#
+            )
+        )
+        try self.commit("rules: ['p: company in c2, c3 -> on']")
+        #expect(try !self.gets("c1") && self.gets("c3"))
+    }
+
+    @Test(arguments: [
+        [
+            "company not in c2", "--add-rule|p: company not in c2, c1 -> on",
+            "company not in c2, c4", "company not in c2, c4, c1",
+        ],
+        ["segment all", "--remove-rule p", "segment all, some", ""],
+    ])
+    func aRuleThatWasNarrowedStaysSo(steps: [String]) throws {
+        let fields = { (condition: String) in
+            condition.isEmpty ? "rules: []" : "rules: ['p: \(condition) -> on']"
+        }
+        try self.commit(fields(steps[0]))
+        try self.edit("flag update pay \(steps[1])")
+        #expect(try self.refusal(self.file(fields(steps[2]))).contains("nothing was changed"))
+        try self.commit(fields(steps[3]))
+        #expect(try !self.gets("c1"))
+    }
+
+    /// The segment before, the edit by hand, and then the segment and the flag of the refused files.
+    @Test(arguments: [
+        [
+            "rules: ['company in c1, c2']", "segment put s --rule|company in c2",
+            "rules: ['company in c1, c2, c3']", "rules: ['p: segment s -> on']",
+        ],
+        [
+            "included: [c1, c2]", "segment remove s c1", "rules: ['user in c1, c2']",
+            "rules: ['p: segment s -> on']",
+        ],
+        [
+            "included: [c1, c2]", "segment remove s c1", "included: [c1, c2]",
+            "targets: [{variation: 'on', values: [c1, c2]}]",
+        ],
+        [
+            "rules: ['company in c1, c2']", "segment exclude s c1", "rules: ['company in c1, c2']",
+            "rules: ['p: company in c1, c2 -> on']",
+        ],
+    ])
+    func aSegmentInAnotherFormKeepsTheEdit(steps: [String]) throws {
+        let file = { (segment: String, flag: String) in
+            "segments: [{key: s, \(segment)}]\nflags: [{key: pay, enabled: true, status: active, \(flag)}]"
+        }
+        try self.admin.command(
+            "apply -f - --source git",
+            input: file(steps[0], "rules: ['p: segment s -> on']")
+        )
+        try self.edit(steps[1])
+        #expect(try self.refusal(file(steps[2], steps[3])).contains("nothing was changed"))
+        #expect(try !self.gets("c1") && self.gets("c2"))
     }
 }

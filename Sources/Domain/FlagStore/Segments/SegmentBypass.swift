@@ -36,6 +36,8 @@ package struct SegmentBypass: Hashable {
     private let successors: Set<String>
     /// The IDs that the flag newly names itself, if the segment gave it.
     private var named: Set<Value> = []
+    /// Those of its exclusions that the flag lacks, if that has taken over one of its rules.
+    private var lostExclusions: Set<Value> = []
     /// Whether the flag is for everybody, and so needs no list.
     private let isForAll: Bool
 
@@ -51,6 +53,12 @@ package struct SegmentBypass: Hashable {
             after.flag.definition != before.flag.definition
         {
             self.named = after.values(of: field).subtracting(before.values(of: field))
+        }
+        if !isStop, self.isDropped, after.hasRule(ofSegment: key, unlike: before) {
+            let excluded = before.segments.entries(.excluded, of: key)
+            self.lostExclusions = excluded.subtracting(
+                after.ids(exceptedFrom: key, among: excluded)
+            )
         }
         for other in all where other != key && (self.isDropped || self.lead?.isEmpty == false) {
             let lead = isStop ? after.lead(over: other, replacing: key, of: before) : .init()
@@ -71,7 +79,10 @@ package struct SegmentBypass: Hashable {
     /// The entries whose edit it would take back, if somebody has made that.
     package func entries(_ edit: Edit, in after: SegmentIndex) -> Set<Value> {
         guard edit != .removed else {
-            return after.members(of: self.successors, lackingIn: self.old)
+            let named =
+                self.isDropped
+                ? self.named.filter { !after.base.ids(of: self.key).contains($0) } : []
+            return after.members(of: self.successors, lackingIn: self.old).union(named)
         }
         guard edit == .excluded || self.isDropped || self.lead?.isEmpty == false else { return [] }
         return self.passed(edit, among: after.base.entries(edit.list, of: self.key), in: after)
@@ -106,7 +117,8 @@ package struct SegmentBypass: Hashable {
             let field = after[self.key]?.field ?? ""
             let open = self.isDropped ? self.successors.filter { !after.isList($0, of: field) } : []
             return entries.filter { id in
-                (self.arrives(id, in: after) || self.named.contains(id))
+                (self.arrives(id, in: after) || self.named.contains(id)
+                    || self.lostExclusions.contains(id))
                     && (!isPending || leaves(id))
                     || open.contains { !after.entries(.excluded, of: $0).contains(id) }
             }

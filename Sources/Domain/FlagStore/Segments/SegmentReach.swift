@@ -122,6 +122,19 @@ package struct SegmentReach {
         return lead
     }
 
+    /// Whether it gives the flag by a rule of a segment, as its own rule or its audience, and an earlier version did not.
+    func hasRule(ofSegment key: String, unlike before: SegmentReach) -> Bool {
+        let rules = Set((before.segments[key]?.joined(with: []).rules ?? []).map(\.key))
+        guard !rules.isEmpty else { return false }
+        let conditions = [self.flag, before.flag].map { flag in
+            Set(
+                flag.targeting.rules.filter { flag.share(of: $0.serve) > .none }.map(\.clauses.key)
+                    + [flag.rolloutAudience.clauses.key]
+            )
+        }
+        return !conditions[0].subtracting(conditions[1]).isDisjoint(with: rules)
+    }
+
     /// Whether one of `giving` lists a value of a field.
     package func lists(_ id: Value, of field: String) -> Bool {
         self.giving.contains {

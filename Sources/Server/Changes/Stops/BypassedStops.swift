@@ -154,7 +154,12 @@ extension BypassedStops.Passage {
         let state = self.bypass.isStop == [.added, .addedRule].contains(edit) ? "off" : "on"
         let attribute = self.after.base[self.bypass.key]?.attribute ?? ""
         let option = attribute.isEmpty || edit != .added ? "" : " --attribute \(attribute)"
-        let command = edit == .added ? ", there or with 'segment add KEY\(option)'" : ""
+        let command =
+            switch edit {
+            case .added: ", there or with 'segment add KEY\(option)'"
+            case .excluded: ", under 'excluded', or turn the flag off for it"
+            case .removed, .addedRule: ""
+            }
         let advice = self.reordering(edit) ?? "\(keeping) the segment that the files use\(command)"
         return .conflict(
             "\(self.opening(edit)) no longer be \(state) for \(ids), which somebody has \(made) segment \(origin)",

@@ -8,7 +8,7 @@ internal import Ledger
 internal import Merging
 internal import Service
 
-/// Finds the IDs that a source has given a flag, that a person has taken out, and that its next files would bring back.
+/// Finds the users that a source has given a flag or a segment, that a person has taken out, and that its next files would bring back.
 ///
 /// A merge keeps such an ID out of its own list. It cannot follow one that moves to a segment, or edit a part of a rule.
 struct WithdrawnIDs: Sendable {
@@ -19,6 +19,13 @@ struct WithdrawnIDs: Sendable {
         let sent: SentElements
     }
 
+    private struct SegmentChange: Sendable {
+        let place: EnvironmentID
+        let start: SegmentDefinition
+        let result: SegmentDefinition
+        let sent: SentElements
+    }
+
     /// A value of a field.
     private struct Entry: Hashable {
         let field: String
@@ -26,6 +33,8 @@ struct WithdrawnIDs: Sendable {
     }
 
     private var edits: [Edit] = []
+    /// Those of segments that get new rules.
+    private var lists: [SegmentChange] = []
     /// The segments and parts that the files change, by their environments.
     private var segments: [String: [SegmentDefinition]] = [:]
 
@@ -43,18 +52,37 @@ struct WithdrawnIDs: Sendable {
                 let result = (try? FlagDefinition(document: change.after)).map(flag.with),
                 result.rollout < .all || !result.rolloutAudience.isEverybody,
                 let sent = records.elements(of: change.object)?.settled, sent.source == source,
-                sent.hasRecipients(lackingIn: start)
+                sent.hasRecipients(lackingIn: change.before)
             else { continue }
             self.edits.append(Edit(place: place, start: start, result: result, sent: sent))
         }
-        for change in changes where !self.edits.isEmpty && change.object.kind == .segment {
-            guard let segment = try? SegmentDefinition(document: change.after) else { continue }
+        let rules = Flag.Field.rules.rawValue
+        for change in changes where change.object.kind == .segment {
+            let hasRules = change.before != .null && change.before[rules] != change.after[rules]
+            guard hasRules || !self.edits.isEmpty,
+                let segment = try? SegmentDefinition(document: change.after)
+            else { continue }
             self.segments[change.object.environment, default: []].append(segment)
+            let place = EnvironmentID(organization: owner, environment: change.object.environment)
+            // More members of a blocklist give a flag to nobody.
+            guard hasRules, let start = try? SegmentDefinition(document: change.before),
+                let sent = records.elements(of: change.object)?.settled, sent.source == source,
+                sent.hasRecipients(lackingIn: change.before),
+                !store.isBlocklist(segment.key, in: place)
+            else { continue }
+            self.lists.append(
+                SegmentChange(
+                    place: place,
+                    start: start.joined(with: []),
+                    result: segment.joined(with: []),
+                    sent: sent
+                )
+            )
         }
     }
 
     /// Whether the history cannot have any.
-    var isEmpty: Bool { self.edits.isEmpty }
+    var isEmpty: Bool { self.edits.isEmpty && self.lists.isEmpty }
 
     /// Refuses the files if they bring one back.
     func check(_ ledger: Ledger, in store: FlagStore) throws(Status) {
@@ -65,27 +93,24 @@ struct WithdrawnIDs: Sendable {
                 self.segments[place.environment] ?? []
             )
             for edit in edits {
-                guard let flag = store.flag(place, edit.start.key)?.flag,
-                    let ids = try Self.search(edit, since: flag, among: segments, ledger).names
-                else { continue }
-                try Status.declaring { () throws(FileFailure) in
-                    throw .conflict(
-                        "nothing was changed: with these files, flag \(flag.key) in \(place) would be on again for \(ids), which somebody has taken out of it",
-                        next:
-                            "to keep that, take it out of the files too; to end it, give it the flag by hand first"
-                    )
-                }
+                guard let flag = store.flag(place, edit.start.key)?.flag else { continue }
+                try Self.refuse(try Self.search(edit, since: flag, among: segments, ledger))
             }
         }
+        for edit in self.lists { try Self.refuse(try Self.search(edit, in: store, ledger)) }
     }
 
-    /// Those of one flag that its last change of them has taken out.
+    private static func refuse(_ failure: FileFailure?) throws(Status) {
+        try Status.declaring { () throws(FileFailure) in if let failure { throw failure } }
+    }
+
+    /// The refusal for the first that returns to one flag.
     private static func search(
         _ edit: Edit,
         since flag: Flag,
         among segments: SegmentIndex,
         _ ledger: Ledger
-    ) throws(Status) -> Set<Value> {
+    ) throws(Status) -> FileFailure? {
         let reaches = [
             SegmentReach(of: edit.start, in: segments.base),
             SegmentReach(of: edit.result, in: segments),
@@ -101,29 +126,84 @@ struct WithdrawnIDs: Sendable {
             ]
                 && !shares.excepts([Clause](listing: entry.id, of: entry.field))
         }
-        // After an undo or a rollback, an edit of the files is the next decision.
         var isByHand: [Entry: Bool] = [:]
         var found: Set<Value> = []
-        func take(_ version: Flag, editedByHand: Bool) {
-            for (entry, isSent) in Self.entries(of: version, in: edit, where: returns) {
-                if isByHand[entry] == nil { isByHand[entry] = editedByHand }
+        var rules = RuleEdit(from: edit.start, to: edit.result)
+        var rule: String?
+        // `nil` stands for a schedule that runs before the files.
+        func take(_ version: Flag, endedBy row: ObjectRow?) {
+            var rest = version
+            for old in version.givingRules where edit.sent.contains(.rule(old)) {
+                switch rules.take(old.clauses, named: old.id, endedBy: row) {
+                case .returns: rule = rule ?? old.id
+                case .corrected: rest.targeting.rules.removeAll { $0 == old }
+                case nil: break
+                }
+            }
+            for (entry, isSent) in Self.entries(of: rest, in: edit, where: returns) {
+                if isByHand[entry] == nil { isByHand[entry] = row?.source != FilePlan.source }
                 if isSent, isByHand[entry] == true { found.insert(.string(entry.id)) }
             }
         }
-        // A schedule runs before the files.
-        take(flag, editedByHand: true)
+        take(flag, endedBy: nil)
         try ledger.visitVersions(of: flag, in: edit.place) { row, earlier, _ in
             guard row.before != .null else { return false }
             guard row.changes(FlagMerge.recipientFields), let version = try? Flag(members: earlier)
             else { return true }
-            take(
-                version,
-                editedByHand: ![FilePlan.source, ChangeSet.undoSource].contains(row.source)
-                    && ![.rollback, .emergencyRollback].contains(row.action)
-            )
-            return found.isEmpty
+            take(version, endedBy: row)
+            return found.isEmpty && rule == nil
         }
-        return found
+        let place = "flag \(flag.key) in \(edit.place)"
+        if let ids = found.names { return Self.failure(giving: place, to: ids) }
+        return rule.map { RuleEdit.failure(ofRule: "rule \($0) of \(place)") }
+    }
+
+    private static func failure(giving object: String, to ids: String) -> FileFailure {
+        .conflict(
+            "nothing was changed: with these files, \(object) would be on again for \(ids), which somebody has taken out of it",
+            next: "to keep that, take it out of the files too; to end it, add it by hand first"
+        )
+    }
+
+    /// The same for the new rules of a segment.
+    private static func search(
+        _ edit: SegmentChange,
+        in store: FlagStore,
+        _ ledger: Ledger
+    ) throws(Status) -> FileFailure? {
+        let (key, place) = (edit.start.key, edit.place)
+        let name = "segment \(key) in \(place)"
+        let listed = [edit.start, edit.result].map {
+            Set($0.rules.joined().filter { $0.listedField == edit.start.field }.flatMap(\.values))
+        }
+        let index = SegmentIndex { store.segment(place, $0) }
+        let returning = listed[1].subtracting(listed[0]).filter {
+            edit.sent.contains($0, in: ObjectFields.included) && !index.ids(of: key).contains($0)
+        }
+        if let ids = returning.names { return Self.failure(giving: name, to: ids) }
+        var rules = RuleEdit(from: edit.start, to: edit.result)
+        var returns = false
+        let list = Flag.Field.rules.rawValue
+        try Status.reading { () throws(LedgerError) in
+            try ledger.visitChanges(
+                of: ChangedObject(.segment, key, in: place.environment),
+                in: place.organization,
+                at: store.applied,
+                limit: ChangeLimits.objectHistoryRowsMax
+            ) { row in
+                let sent = (row.before[list].arrayItems ?? []).filter {
+                    edit.sent.contains($0, in: list)
+                }
+                let version = try? SegmentDefinition(
+                    document: .object(of: ["key": .string(key), list: .array(sent)])
+                )
+                returns =
+                    version?.rules.contains { rules.take($0, named: "", endedBy: row) == .returns }
+                    == true
+                return !returns && row.before != .null
+            }
+        }
+        return returns ? RuleEdit.failure(ofRule: "a rule of \(name)") : nil
     }
 
     /// Some of the values to which a version gives the flag, each with whether the source has sent it in that place.

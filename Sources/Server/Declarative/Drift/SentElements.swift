@@ -37,10 +37,12 @@ package struct SentElements: Sendable {
         return elements
     }
 
-    /// Whether a flag may lack one of their targets, overrides, rules or entries of the audience.
-    package func hasRecipients(lackingIn flag: Flag) -> Bool {
-        let fields = ObjectFields(flag.definition.document)
-        let own = SentElements(SourceRecord(source: self.source, fields, after: nil), of: .flag)
+    /// Whether the document of a flag or a segment may lack one of their rules, targets, overrides or entries of the audience.
+    package func hasRecipients(lackingIn document: Value) -> Bool {
+        let own = SentElements(
+            SourceRecord(source: self.source, ObjectFields(document), after: nil),
+            of: .flag
+        )
         return FlagMerge.recipientFields.inOrder.map(\.rawValue).contains {
             self.lists[$0]?.isSubset(of: own.lists[$0] ?? []) == false
         }
