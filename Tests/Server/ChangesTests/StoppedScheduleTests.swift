@@ -101,4 +101,45 @@ struct StoppedScheduleTests {
         let warnings = try self.admin.command("schedule move \(first) --at 3h --propose").error
         #expect(warnings.contains("this stops change set \(id)"), "\(warnings)")
     }
+
+    @Test(arguments: ["", "t"]) func anEditThatWaitingFilesLoseIsNamed(testers: String) throws {
+        try self.commit(pilots: "p, q")
+        let id = try self.commit(testers: testers, "--at 1h").json["change_set"]
+        let warnings = try self.admin.command("segment remove pilots q").error
+        #expect(
+            warnings.contains(testers.isEmpty ? "this stops change set \(id)" : "names q too"),
+            "\(warnings)"
+        )
+    }
+
+    @Test(arguments: [["off pay", "on pay"], ["pause pay", "resume pay"], ["off pay"]])
+    func aTrialOutlastsAnEarlierWindow(window: [String]) throws {
+        try self.commit()
+        try self.admin.run("flag on pay --user c --at 3h")
+        for (index, command) in window.enumerated() {
+            try self.admin.run("flag \(command) --at \(index + 1)h")
+        }
+        self.admin.cluster.skip(.seconds(3 * 3_600 + 1))
+        for user in ["c", "p"] {
+            #expect(
+                try self.admin.run("evaluate pay --user \(user)")["value"]
+                    == (window.count == 2 ? true : false)
+            )
+        }
+    }
+
+    @Test(arguments: ["off pay --at 1h", "disable pay --at 150m"])
+    func aScheduledOffNamesTheEndOfALaterWindow(command: String) throws {
+        try self.commit()
+        try self.admin.run("flag off pay --at 2h")
+        let id = try self.admin.run("flag on pay --at 3h")["id"]
+        #expect(try self.admin.command("flag \(command)").error.contains("schedule cancel \(id)"))
+    }
+
+    @Test func anEarlierReplacementNamesTheIDsThatALaterOneLeaves() throws {
+        try self.commit()
+        try self.admin.run("segment add pilots p c --only --at 2h")
+        let warnings = try self.admin.command("segment add pilots p y --only --at 1h").error
+        #expect(warnings.contains("without y") && warnings.contains("still add c"), "\(warnings)")
+    }
 }

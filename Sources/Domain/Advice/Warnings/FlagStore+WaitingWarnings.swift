@@ -112,6 +112,9 @@ extension FlagStore {
                 {
                     return .stopsSchedule(name, conflict.object)
                 }
+                if mine < theirs, set.intent == nil, let flag = own.flag(turnedOnBy: claims) {
+                    return .stillRuns(name, flag.phrase, Phrase.cancelCommand(id))
+                }
                 if mine < theirs, let reminders = shared.first?.reminders(of: set, show: show) {
                     return reminders.first
                 }
@@ -153,9 +156,11 @@ extension FlagStore {
                     let warning = Phrase.leavesOutIDs(name, ids)
                     return change.reminders[id].map { .nextReason(warning, $0) } ?? warning
                 }
-                if merged[id] != nil, set.source == ChangeSet.fileSource,
-                    case let ids = Set(shared.flatMap { $0.ids(alsoEditedBy: stored) }),
-                    !ids.isEmpty
+                if set.source == ChangeSet.fileSource,
+                    case let ids = Set(
+                        (merged[id] == nil ? [] : shared.flatMap { $0.ids(alsoEditedBy: stored) })
+                            + self.ids(editedBy: change.effects, and: stored)
+                    ), !ids.isEmpty
                 {
                     return .leavesIDsToYou(name, ids.sorted().shortList { TextRules.abridged($0) })
                 }
@@ -188,6 +193,25 @@ extension FlagStore {
                 && Set(stored.parts.map(\.command)).isSubset(of: change.parts.map(\.command))
             let warning = Phrase.onlyOneIsApplied(name, conflict.object)
             return isRepeated ? nil : conflict.namingCause(in: warning)
+        }
+    }
+
+    /// The IDs that both some effects and a waiting set add to a segment, or remove.
+    private func ids(editedBy effects: [Effect], and stored: StoredChangeSet) -> [String] {
+        var changed: [ChangedObject: [String]] = [:]
+        for case .segment(let place, let segment) in effects {
+            changed[ChangedObject(.segment, segment.key, in: place.environment)] =
+                segment.definition.included
+        }
+        guard !changed.isEmpty else { return [] }
+        return stored.parts.flatMap { part -> Set<String> in
+            guard case .putSegment(let place, let later) = part.command,
+                let now = changed[part.object]
+            else { return [] }
+            let old = Set(self.segment(place, later.key)?.definition.included ?? [])
+            return old.symmetricDifference(now).intersection(
+                old.symmetricDifference(later.included)
+            )
         }
     }
 

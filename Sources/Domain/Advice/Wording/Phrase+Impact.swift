@@ -159,7 +159,7 @@ extension Phrase {
         en: "flag {0} has no effect yet: {1}",
         es: "el flag {0} aún no tiene efecto: {1}"
     )
-    static let nextReason = Phrase(en: "{0}; {1}", es: "{0}; {1}")
+    package static let nextReason = Phrase(en: "{0}; {1}", es: "{0}; {1}")
     static let mustBeActivated = Phrase(
         en: "it is a draft",
         es: "es un borrador"

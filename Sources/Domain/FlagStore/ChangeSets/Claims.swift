@@ -96,6 +96,14 @@ package struct Claims: Sendable {
         self.wholes[part.object] ?? part.object
     }
 
+    /// The first flag that it turns off, and that another set turns on.
+    package func flag(turnedOnBy other: Claims) -> ChangedObject? {
+        self.objects.filter { object, mine in
+            guard mine.endsOff, let theirs = other.objects[object] else { return false }
+            return !theirs.endsOff && !theirs.stated.isDisjoint(with: [.enabled, .status])
+        }.keys.min { ($0.subject, $0.environment) < ($1.subject, $1.environment) }
+    }
+
     /// Whether the set changes or names one of some objects.
     func usesAny(of others: Set<ChangedObject>) -> Bool {
         !self.used.isDisjoint(with: others)

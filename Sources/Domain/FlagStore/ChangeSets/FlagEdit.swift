@@ -63,16 +63,22 @@ struct FlagEdit: Sendable {
     }
 
     /// Whether a schedule needs no merge with it, because planning it again gives the right result.
+    ///
+    /// - Parameter isNoDecision: as in `takeStops`.
     func leaves(
         _ set: ChangeSet,
         despite conflicts: [ChangeConflict],
+        isNoDecision: Bool,
         _ budget: inout MergeBudget
     ) -> Bool {
         guard let intent = set.intent, set.at != nil, self.keepsLocks || intent.isForEverybody
         else { return false }
         guard intent.isOn else { return true }
+        // The flag can be on again by its time, and it fails by itself otherwise.
+        let isWindow = isNoDecision && ![self.before.status, self.after.status].contains(.draft)
+        let fields = FlagMerge.recipientFields.union(isWindow ? [.enabled, .status] : [])
         // Reviewers saw a draft as it was.
-        guard conflicts.allSatisfy(\.onlyConcernsRecipients),
+        guard conflicts.allSatisfy({ $0.onlyConcerns(fields) }),
             !set.isReviewed || self.before.status != .draft
         else { return false }
         return self.isApart(from: intent)
@@ -83,9 +89,9 @@ struct FlagEdit: Sendable {
 }
 
 extension ChangeConflict {
-    /// Whether it is only about the fields that say who gets a flag.
-    fileprivate var onlyConcernsRecipients: Bool {
+    /// Whether it is only about some fields of a flag.
+    fileprivate func onlyConcerns(_ fields: FieldSet<Flag.Field>) -> Bool {
         !self.isRollback && !self.fields.isEmpty
-            && Set(FlagMerge.recipientFields.inOrder.map(\.rawValue)).isSuperset(of: self.fields)
+            && Set(fields.inOrder.map(\.rawValue)).isSuperset(of: self.fields)
     }
 }

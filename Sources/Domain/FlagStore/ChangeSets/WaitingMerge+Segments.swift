@@ -92,6 +92,9 @@ extension WaitingMerge {
             // An ID that somebody has put into another part would move to one that the excerpt lacks.
             !isExcerpt || Set(edited + [root.key]).isSuperset(of: new.map(\.object.subject))
         else { return nil }
+        // As for a flag, files that have nothing left to do are no longer shown as coming.
+        let isSpent = new.isEmpty && merge.overlap == .repetition && set.count <= parts.count
+        guard !isSpent || set.source != ChangeSet.fileSource else { return nil }
         return (new.isEmpty ? [.putSegment(place, root)] : new.map(\.command)).map {
             ChangePart($0, basedOn: parts[0].basedOn)
         }

@@ -124,7 +124,9 @@ struct WaitingMerge: Sendable {
     ) -> [ChangePart]? {
         if set.intent != nil, let edit = self.edit(by: changes) {
             guard edit.takeStops(outOf: &set, unless: keepsStops) else { return nil }
-            if edit.leaves(set, despite: found, &self.budget) { return parts }
+            if edit.leaves(set, despite: found, isNoDecision: keepsStops, &self.budget) {
+                return parts
+            }
         }
         if !found.isEmpty, self.edit(by: changes)?.keepsStop(parts, of: set) == true {
             return parts

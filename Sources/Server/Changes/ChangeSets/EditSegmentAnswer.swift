@@ -183,24 +183,27 @@ extension EditSegmentRequest: ChangeSetRequest {
                 {
                     ids = patch.added.filter { !named.contains($0) && !changed.contains($0) }
                 }
-                if ids.isEmpty,
-                    let warning = context.reminder(
-                        of: stored,
-                        outlastedBy: made,
-                        isScheduled: time != nil
-                    )
-                {
-                    warnings[stored.set.id] = warning
-                    break
-                }
-                guard !ids.isEmpty else { continue }
-                warnings[stored.set.id] = context.reminder(
+                let outlasted = context.reminder(
                     of: stored,
-                    adding: !self.adds || addsOthers,
-                    ids,
-                    in: place,
-                    isEdit: !self.isExclusive
+                    outlastedBy: made,
+                    isScheduled: time != nil
                 )
+                let reversed =
+                    ids.isEmpty
+                    ? nil
+                    : context.reminder(
+                        of: stored,
+                        adding: !self.adds || addsOthers,
+                        ids,
+                        in: place,
+                        isEdit: !self.isExclusive
+                    )
+                // An exclusion outlasts the very IDs that the set adds.
+                let all = [self.excludes && reversed != nil ? nil : outlasted, reversed].compactMap(
+                    \.self
+                )
+                guard let first = all.first else { continue }
+                warnings[stored.set.id] = all.dropFirst().reduce(first) { .nextReason($0, $1) }
                 break
             }
         }
