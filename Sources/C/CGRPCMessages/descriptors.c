@@ -8812,8 +8812,7 @@ static const cgrpc_file files[] = {
         "bandera.flags.v1.ChangeTally "
         "bandera.flags.v1.ChangeConflict ",
         "\012"
-        "!bandera/flags/v1/changesets.proto\022\020bandera.flags.v1\032 bandera/flags/v1/resources.proto\042\335\012"
-        "\012"
+        "!bandera/flags/v1/changesets.proto\022\020bandera.flags.v1\032 bandera/flags/v1/resources.proto\042\204\013\012"
         "\011ChangeSet\022\020\012"
         "\002id\030\001 \001(\004B\000R\002id\022\042\012"
         "\014organization\030\002 \001(\011R\014organization\0226\012"
@@ -8860,7 +8859,9 @@ static const cgrpc_file files[] = {
         "supersedes\030\042 \001(\004B\000R\012"
         "supersedes\022'\012"
         "\016confirmed_more\030# \001(\010B\000R\015"
-        "confirmedMore:\000B\013\012"
+        "confirmedMore\022%\012"
+        "\015"
+        "replaces_list\030$ \001(\010B\000R\014replacesList:\000B\013\012"
         "\011scheduledB\012"
         "\012"
         "\010finished\042Y\012"
@@ -8892,7 +8893,7 @@ static const cgrpc_file files[] = {
         "\030CHANGE_SET_STATE_APPLIED\020\004\022\036\012"
         "\032CHANGE_SET_STATE_CANCELLED\020\005\022\033\012"
         "\027CHANGE_SET_STATE_FAILED\020\006\032\000Bh\012"
-        "\020bandera.flags.v1B\017ChangeSetsProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\232%\012"
+        "\020bandera.flags.v1B\017ChangeSetsProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\375%\012"
         "a\012"
         "\001\014\022\003\000\000\000\032W Change sets: changes of one organization that take effect together, at once or later.\012"
         "\012"
@@ -9029,6 +9030,9 @@ static const cgrpc_file files[] = {
         "g\012"
         "\004\004\000\002\042\022\003\000\000\000\032Z Whether `confirmed_ids` or `confirmed_exclusions` is empty because it would be too long.\012"
         "\012"
+        "a\012"
+        "\004\004\000\002#\022\003\000\000\000\032T For an edit of a segment: whether its author has asked for a list of only its IDs.\012"
+        "\012"
         "3\012"
         "\002\004\001\022\003\000\000\000\032( An approval of a scheduled change set.\012"
         "\012"
@@ -9085,7 +9089,7 @@ static const cgrpc_file files[] = {
         "K\012"
         "\004\004\003\002\010\022\003\000\000\000\032> The first ID of a segment for which the two do the opposite.\012"
         "b\006proto3",
-        7025,
+        7163,
     },
     {
         "bandera/client/v1/changes.proto",

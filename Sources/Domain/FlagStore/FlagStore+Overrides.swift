@@ -1,5 +1,6 @@
 internal import BanderaReleases
 package import Flags
+internal import Merging
 
 extension FlagStore {
     /// Removes overrides, and then puts others in the place of those of the same level and subject.
@@ -39,7 +40,10 @@ extension FlagStore {
             if !moved.isEmpty { flag.removeMovedOverrides { places.contains($0.place) } }
             flag.targeting.overrides = (flag.targeting.overrides + set).sorted { $0.precedes($1) }
             guard !equality.holds(flag, previous) else { return nil }
-            if keepsExceptions { flag.keepExceptions(despite: set) }
+            if keepsExceptions {
+                flag.keepExceptions(despite: set)
+                flag = flag.withoutSpareCopies(since: previous)
+            }
             try Refusal.checking { () throws(FlagsError) in
                 _ = try FlagDefinition(flag).validatedInAnyStatus()
             }

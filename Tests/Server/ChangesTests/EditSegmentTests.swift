@@ -186,7 +186,8 @@ struct EditSegmentTests {
         try self.admin.run("segment add beta u1 u2")
         let set = try self.admin.run("segment \(opposite) beta \(id) \(later)")["id"]
         let warnings = try self.admin.command("segment \(verb) beta \(id)").error
-        #expect(warnings.contains("change set \(set) will still \(opposite) \(id)"))
+        let text = verb == "add" ? "\(set) will still remove \(id)" : "the opposite for \(id)"
+        #expect(warnings.contains(" \(set)") && warnings.contains(text))
         #expect(
             try !self.admin.command("segment \(verb) beta other u2").error.contains(
                 "will still \(opposite)"

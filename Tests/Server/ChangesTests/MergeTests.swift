@@ -174,9 +174,13 @@ struct MergeTests {
         #expect(try self.served(["--user u2", "--user u3"]) == [false, true])
     }
 
-    @Test func theRemovalOfAnIDNamesTheScheduleThatAddsIt() throws {
+    @Test func theRemovalOfAnIDStopsTheScheduleThatAddsIt() throws {
         let id = try self.admin.run("segment add beta u2 --at 1h")["id"]
-        #expect(try self.admin.command("segment remove beta u2").error.contains("cancel \(id)"))
+        #expect(
+            try self.admin.command("segment remove beta u2").error.contains(
+                "stops change set \(id)"
+            )
+        )
     }
 
     @Test func twoProposalsStartOneList() throws {

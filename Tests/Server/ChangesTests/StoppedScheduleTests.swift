@@ -133,13 +133,13 @@ struct StoppedScheduleTests {
         try self.commit()
         try self.admin.run("flag off pay --at 2h")
         let id = try self.admin.run("flag on pay --at 3h")["id"]
-        #expect(try self.admin.command("flag \(command)").error.contains("schedule cancel \(id)"))
+        #expect(try self.admin.command("flag \(command)").error.contains("stops change set \(id)"))
     }
 
-    @Test func anEarlierReplacementNamesTheIDsThatALaterOneLeaves() throws {
+    @Test func anEarlierReplacementNamesTheIDsThatALaterOneRemoves() throws {
         try self.commit()
         try self.admin.run("segment add pilots p c --only --at 2h")
         let warnings = try self.admin.command("segment add pilots p y --only --at 1h").error
-        #expect(warnings.contains("without y") && warnings.contains("still add c"), "\(warnings)")
+        #expect(warnings.contains("still remove y"), "\(warnings)")
     }
 }

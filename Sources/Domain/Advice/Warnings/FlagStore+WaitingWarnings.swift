@@ -84,6 +84,7 @@ extension FlagStore {
         lazy var edits = RecipientChanges(
             self.cluster.format >= FormatLevel.fifth ? change.effects : []
         )
+        lazy var lists = ListEdits(change.effects, since: self)
         let source = change.origin.source
         let unmerged =
             change.outlook?.conflicts(in: organization, with: change.effects, from: change.origin)
@@ -156,10 +157,12 @@ extension FlagStore {
                     let warning = Phrase.leavesOutIDs(name, ids)
                     return change.reminders[id].map { .nextReason(warning, $0) } ?? warning
                 }
-                if set.source == ChangeSet.fileSource,
+                if ["", ChangeSet.fileSource].contains(set.source),
+                    case let flags = merged[id] == nil && !set.source.isEmpty
+                        ? [] : edits.shared(with: claims),
                     case let ids = Set(
-                        (merged[id] == nil ? [] : shared.flatMap { $0.ids(alsoEditedBy: stored) })
-                            + self.ids(editedBy: change.effects, and: stored)
+                        flags.flatMap { $0.ids(alsoEditedBy: stored) }
+                            + (set.source.isEmpty ? [] : lists.ids(alsoEditedBy: stored))
                     ), !ids.isEmpty
                 {
                     return .leavesIDsToYou(name, ids.sorted().shortList { TextRules.abridged($0) })
@@ -175,7 +178,12 @@ extension FlagStore {
                 guard set.at != nil, set.source.isEmpty || source != ChangeSet.listSource else {
                     return nil
                 }
-                return own.sharedObject(with: claims).map {
+                // Whoever takes a change back should know of every schedule of its flags.
+                let object =
+                    source == ChangeSet.undoSource
+                    ? own.sharedObject(with: claims, among: FieldSet(Flag.Field.inOrder))
+                    : own.sharedObject(with: claims)
+                return object.map {
                     .stillRuns(name, $0.phrase, Phrase.cancelCommand(id))
                 }
             }
@@ -193,25 +201,6 @@ extension FlagStore {
                 && Set(stored.parts.map(\.command)).isSubset(of: change.parts.map(\.command))
             let warning = Phrase.onlyOneIsApplied(name, conflict.object)
             return isRepeated ? nil : conflict.namingCause(in: warning)
-        }
-    }
-
-    /// The IDs that both some effects and a waiting set add to a segment, or remove.
-    private func ids(editedBy effects: [Effect], and stored: StoredChangeSet) -> [String] {
-        var changed: [ChangedObject: [String]] = [:]
-        for case .segment(let place, let segment) in effects {
-            changed[ChangedObject(.segment, segment.key, in: place.environment)] =
-                segment.definition.included
-        }
-        guard !changed.isEmpty else { return [] }
-        return stored.parts.flatMap { part -> Set<String> in
-            guard case .putSegment(let place, let later) = part.command,
-                let now = changed[part.object]
-            else { return [] }
-            let old = Set(self.segment(place, later.key)?.definition.included ?? [])
-            return old.symmetricDifference(now).intersection(
-                old.symmetricDifference(later.included)
-            )
         }
     }
 
@@ -280,6 +269,32 @@ extension FlagStore {
                 $0.set.isWaiting ? $0 : nil
             }
         default: return nil
+        }
+    }
+}
+
+/// The IDs that some effects add to stored segments, or remove.
+private struct ListEdits {
+    private var edits: [ChangedObject: (old: Set<String>, changed: Set<String>)] = [:]
+
+    init(_ effects: [Effect], since before: FlagStore) {
+        for case .segment(let place, let segment) in effects {
+            let old = Set(before.segment(place, segment.key)?.definition.included ?? [])
+            self.edits[ChangedObject(.segment, segment.key, in: place.environment)] = (
+                old, old.symmetricDifference(segment.definition.included)
+            )
+        }
+    }
+
+    /// Those that a waiting set edits too.
+    func ids(alsoEditedBy stored: StoredChangeSet) -> [String] {
+        guard !self.edits.isEmpty else { return [] }
+        return stored.parts.flatMap { part -> [String] in
+            guard case .putSegment(_, let later) = part.command,
+                let (old, changed) = self.edits[part.object]
+            else { return [] }
+            let listed = changed.intersection(later.included)
+            return changed.filter { old.contains($0) != listed.contains($0) }
         }
     }
 }

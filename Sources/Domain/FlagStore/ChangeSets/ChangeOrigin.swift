@@ -15,6 +15,8 @@ package struct ChangeOrigin: Sendable {
     package var intent: SwitchIntent?
     /// The flag of that intent.
     package var flag: ChangedObject?
+    /// For the plan of an edit of a list: the part that is made already.
+    package var confirmed: SegmentPatch?
 
     package init(
         source: String = "",

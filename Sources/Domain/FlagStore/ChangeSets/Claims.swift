@@ -208,6 +208,17 @@ extension ChangeConflict {
     /// The `kind` of the conflict of a set whose time passed before a restore or a recovery.
     static let recovery = "recovery"
 
+    /// That with a decision about an object, which need not change it; its set is `nil` if it is only planned.
+    init(of object: ChangedObject, by set: ChangeSet?, in store: FlagStore) {
+        self.init(
+            kind: object.kind.rawValue,
+            environment: object.environment,
+            subject: object.subject,
+            actor: set?.author ?? "",
+            revision: set?.revision ?? store.nextStamp.revision
+        )
+    }
+
     /// The object that was changed, such as `flag x`.
     package var object: Phrase {
         ChangedObject(.init(rawValue: self.kind) ?? .flag, self.subject).phrase

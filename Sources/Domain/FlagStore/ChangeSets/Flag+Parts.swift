@@ -1,11 +1,11 @@
 internal import BanderaReleases
-internal import Flags
+package import Flags
 internal import Merging
 
 /// The parts of a waiting set as an edit of one flag.
 extension Flag {
     /// The flag after some parts of a set, or after its intent.
-    func stating(_ parts: [ChangePart], of set: ChangeSet) -> Flag {
+    package func stating(_ parts: [ChangePart], of set: ChangeSet) -> Flag {
         (parts.isEmpty ? nil : set.intent.flatMap(self.switched))
             ?? self.stating(exactly: parts, of: set)
     }
@@ -30,8 +30,9 @@ extension Flag {
         flag.targeting.overrides = overrides.values.sorted { $0.precedes($1) }
         let added = Set(overrides.values).subtracting(self.targeting.overrides)
         // As with `CommandStamp.isExact`.
-        if set.source.isEmpty { flag.keepExceptions(despite: Array(added)) }
-        return flag
+        guard set.source.isEmpty else { return flag }
+        flag.keepExceptions(despite: Array(added))
+        return flag.withoutSpareCopies(since: self)
     }
 
     /// The parts that lead from this flag to a merged one, in place of those that were written for `base`.

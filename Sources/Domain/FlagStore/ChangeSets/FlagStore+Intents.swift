@@ -19,6 +19,9 @@ extension FlagStore {
         guard !intent.addsUsers || flag.canTakeUsers else {
             throw Refusal(code: .illegalTransition, message: .offForSwitch(flag.key))
         }
+        guard !intent.addsUsers || set.at == nil || !flag.hasEnded(at: self.time) else {
+            throw Refusal(code: .illegalTransition, message: .endedForSwitch(flag.key))
+        }
         guard let own = flag.parts(doing: intent, insteadOf: parts, of: set) else {
             throw Refusal(code: .illegalTransition, message: .switchPassesStop(flag.key))
         }
@@ -148,6 +151,17 @@ extension Flag {
         let stated = [ChangePart(.updateFlag(place, self.key, patch))]
         return self.parts(leadingTo: wanted, replacing: stated, writtenFor: self, in: place)
             .enumerated().map { ChangePart($1.command, basedOn: $0 == 0 ? old[0].basedOn : nil) }
+    }
+
+    /// Whether it differs from an earlier version only by the IDs and rules that it no longer gives the flag.
+    func onlyEnds(since earlier: Flag) -> Bool {
+        guard
+            self.definition.changes(since: earlier.definition).isSubset(of: [
+                .targets, .rules, .overrides,
+            ])
+        else { return false }
+        let (old, new) = (FlagShares(earlier), FlagShares(self))
+        return old.exceeds(new) && !new.exceeds(old) && !old.hasExceptions(beyond: new)
     }
 
     /// Whether it differs from an earlier version only by new exceptions.

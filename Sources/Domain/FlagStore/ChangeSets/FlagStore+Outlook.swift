@@ -187,7 +187,7 @@ package struct Outlook: Sendable {
                     set: set,
                     changes: all.alterations(joiningSegments: true),
                     result: self.shared,
-                    merge: WaitingMerge(in: run.store)
+                    merge: WaitingMerge(in: run.store, by: set)
                 )
             )
         }

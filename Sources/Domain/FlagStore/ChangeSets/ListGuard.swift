@@ -112,9 +112,7 @@ extension FlagStore {
         of place: EnvironmentID,
         after stored: StoredChangeSet
     ) -> SegmentIndex {
-        let stated = stored.parts.compactMap { part -> SegmentDefinition? in
-            if case .putSegment(place, let segment) = part.command { segment } else { nil }
-        }
+        let stated = stored.parts.filter { $0.place == place }.compactMap(\.command.statedSegment)
         return SegmentIndex { self.segment(place, $0) }.with(stated)
     }
 }

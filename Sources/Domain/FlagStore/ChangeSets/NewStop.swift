@@ -2,17 +2,21 @@ internal import BanderaReleases
 internal import Flags
 internal import Merging
 
-/// An "off" that somebody asks for now, which decides even where it changes nothing and no merge can see it.
+/// An "off" that decides even where it changes nothing, and no merge can see it.
+///
+/// A scheduled one counts only there: where it changes the flag, it can begin a pause that a later schedule ends.
 struct NewStop {
-    private let intent: SwitchIntent
+    private var intent: SwitchIntent
     private let object: ChangedObject
     private let before: Flag
     private let after: Flag
     /// Those of its conditions for which the flag was off already.
     private lazy var repeated = self.intent.conditions.filter(FlagShares(self.before).excepts)
     private lazy var shares = FlagShares(self.after)
+    /// For a scheduled one: itself, and the last schedule before it that has turned the same users off.
+    private var schedules: [ChangeSet] = []
     /// That of the sets which it stops.
-    let conflict: ChangeConflict
+    private(set) var conflict: ChangeConflict
 
     /// `nil` for other changes.
     ///
@@ -24,8 +28,8 @@ struct NewStop {
         of organization: String,
         _ store: FlagStore
     ) {
-        guard !origin.isScheduled, origin.succession == nil, let intent = origin.intent,
-            !intent.isOn, let object = origin.flag,
+        guard origin.isScheduled ? set != nil : origin.succession == nil,
+            let intent = origin.intent, !intent.isOn, let object = origin.flag,
             case let place = EnvironmentID(
                 organization: organization,
                 environment: object.environment
@@ -35,14 +39,26 @@ struct NewStop {
         (self.intent, self.object) = (intent, object)
         self.before = changes[object]?.first?.row?.before ?? flag
         self.after = changes[object]?.last?.row?.after ?? flag
-        self.conflict = ChangeConflict(
-            kind: object.kind.rawValue,
-            environment: object.environment,
-            subject: object.subject,
-            fields: [(intent.isForEverybody ? Flag.Field.enabled : .targets).rawValue],
-            actor: set?.author ?? "",
-            revision: set?.revision ?? store.nextStamp.revision
-        )
+        self.conflict = ChangeConflict(of: object, by: set, in: store)
+        self.conflict.fields = [(intent.isForEverybody ? Flag.Field.enabled : .targets).rawValue]
+        guard origin.isScheduled, let set else { return }
+        let keys = Set(self.repeated.map(\.key))
+        guard intent.isForEverybody ? !self.before.enabled : !keys.isEmpty else { return nil }
+        for (level, ids) in intent.lists {
+            let kept = ids.filter { keys.contains([Clause](listing: $0, of: level.attribute).key) }
+            if level == .user { self.intent.users = kept } else { self.intent.companies = kept }
+        }
+        let earlier = store.stops(of: flag.key, in: place).filter { other in
+            guard other.id != set.id, other.at != nil, let own = other.intent else { return false }
+            return intent.isForEverybody
+                ? own.isForEverybody : own.conditions.contains { keys.contains($0.key) }
+        }
+        self.schedules = [set] + (earlier.max { $0.revision < $1.revision }.map { [$0] } ?? [])
+    }
+
+    /// Whether the author of a waiting set could know it, and so ends it on purpose.
+    func isKnown(to set: ChangeSet) -> Bool {
+        !self.schedules.isEmpty && self.schedules.allSatisfy { $0.wasSubmitted(before: set) }
     }
 
     /// A waiting switch without the IDs that this turns off; `nil` if none is left.

@@ -29,6 +29,18 @@ extension WaitingMerge {
         return parts
     }
 
+    /// The further parts of a later replacement, which remove the IDs that an earlier one has added.
+    mutating func removals(by patch: SegmentPatch, after changes: [Alteration]) -> [ChangePart] {
+        guard self.isReplacement, patch.isExclusive, self.budget.spend(on: patch) else { return [] }
+        var rest = SegmentPatch(
+            environment: patch.environment,
+            key: patch.key,
+            attribute: patch.attribute
+        )
+        rest.removed = self.difference(by: changes, in: patch.environment).joined(unknownTo: patch)
+        return rest.count == 0 ? [] : rest.parts(basedOn: nil)
+    }
+
     /// What changes have done to the IDs of their segment.
     mutating func difference(by changes: [Alteration], in place: EnvironmentID) -> ListDifference {
         if let known = self.differences[changes[0].object] { return known }

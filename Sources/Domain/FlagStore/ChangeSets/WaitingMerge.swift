@@ -16,6 +16,8 @@ struct WaitingMerge: Sendable {
 
     var budget = MergeBudget()
     let store: FlagStore
+    /// Whether the change is the scheduled replacement of a list.
+    let isReplacement: Bool
     /// The segments before and after the change, once a merge has needed them.
     var segments: [ChangedObject: (before: SegmentVersion, after: SegmentVersion)] = [:]
     /// The same for the IDs that have joined and left them.
@@ -26,7 +28,10 @@ struct WaitingMerge: Sendable {
     /// The bytes of the organization's unfinished sets, once a merge has needed them.
     private var unfinishedBytes: Int?
 
-    init(in store: FlagStore) { self.store = store }
+    /// - Parameter set: the one that has made the change, if there is one.
+    init(in store: FlagStore, by set: ChangeSet?) {
+        (self.store, self.isReplacement) = (store, set?.at != nil && set?.replacesList == true)
+    }
 
     /// Gives a set the parts that keep both edits, and returns the conflicts that remain.
     ///
@@ -55,7 +60,9 @@ struct WaitingMerge: Sendable {
             let parts = own[object] ?? []
             if let patch = SegmentPatch(parts) {
                 merged[object] =
-                    keepsPatch ? parts : self.parts(parts, of: patch, after: changes, &conflicts)
+                    keepsPatch
+                    ? parts + self.removals(by: patch, after: changes)
+                    : self.parts(parts, of: patch, after: changes, &conflicts)
                 continue
             }
             let refusals = self.budget.refusals
@@ -160,10 +167,14 @@ struct WaitingMerge: Sendable {
                 && !theirs.stating(parts, of: set).passesStop(of: theirs, since: base)
             return isApart ? parts : nil
         }
+        var repeated: [Rule] = []
         for step in steps {
             let next = theirs.stating(step.new, of: step.merged)
             // An "off" that the change has made already is no schedule's to end.
-            guard step.merged.intent?.isOn != false || next != theirs else { continue }
+            guard step.merged.intent?.isOn != false || next != theirs else {
+                repeated += step.merged.intent?.exception.map { [$0] } ?? []
+                continue
+            }
             (base, theirs) = (base.stating(step.old, of: step.set), next)
         }
         if let intent = set.intent,
@@ -176,9 +187,16 @@ struct WaitingMerge: Sendable {
         guard found.isEmpty || self.maySettle(found, with: rows, leadingTo: mine, of: set) else {
             return nil
         }
+        if set.isSwitch, set.intent == nil, stated.contains(.rules),
+            !repeated.allSatisfy({ FlagShares(base.with(mine)).excepts($0.clauses) })
+        {
+            return nil
+        }
         var common = base
         let asked = mine
-        if isOfFiles { theirs.keepStops(against: &mine, since: &common) }
+        // The end of an access runs for the other users, if somebody ends it early for some.
+        let isEnd = set.at != nil && set.source.isEmpty && base.with(mine).onlyEnds(since: base)
+        if isOfFiles || isEnd { theirs.keepStops(against: &mine, since: &common) }
         // The end of an access can be scheduled before its start.
         var other = theirs
         let isStop = set.isSwitch && base.with(mine).onlyStops(since: base)
@@ -193,10 +211,11 @@ struct WaitingMerge: Sendable {
             addsGroups: set.isSwitch
         )
         let isSpent =
-            merge.merged == theirs.definition && (!merge.repetitions.isEmpty || mine != asked)
-            && (!isOfFiles || set.count <= parts.count)
+            merge.merged == theirs.definition
+            && (!merge.repetitions.isEmpty || mine != asked || isEnd)
+            && (!(isOfFiles || isEnd) || set.count <= parts.count)
         guard merge.conflicts.isEmpty, !isSpent,
-            isOfFiles || isStop || set.intent != nil
+            isOfFiles || isStop || isEnd || set.intent != nil
                 || merge.repetitions.isSubset(of: [.enabled, .status])
         else { return nil }
         guard set.intent == nil else { return parts }

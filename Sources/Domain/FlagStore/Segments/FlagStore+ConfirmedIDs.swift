@@ -4,25 +4,46 @@ package import Flags
 extension FlagStore {
     /// The set with the IDs that its patch would leave as they are.
     func confirming(_ stored: StoredChangeSet) -> StoredChangeSet {
-        guard let patch = SegmentPatch(stored.parts),
-            case let lookup = { self.segment(patch.environment, $0) },
-            let root = lookup(patch.key)?.definition
-        else { return stored }
+        guard let found = SegmentPatch(stored.parts).map(self.confirmed) else { return stored }
+        var result = stored
+        result.set.confirmedIDs = found.patch.added + found.patch.removed
+        result.set.confirmedExclusions = found.patch.excluded
+        result.set.hasConfirmedMore = found.hasMore
+        return result
+    }
+
+    /// The edits of a patch that are made already; none of a kind that has too many.
+    package func confirmed(by patch: SegmentPatch) -> (patch: SegmentPatch, hasMore: Bool) {
+        let lookup = { self.segment(patch.environment, $0) }
+        var found = SegmentPatch(environment: patch.environment, key: patch.key, attribute: "")
+        guard let root = lookup(patch.key)?.definition else { return (found, false) }
         let ids = patch.added + patch.removed
         let (named, places) = (IDSet(ids), Set(ids.map(SegmentDefinition.partIndex)))
         let parts = root.parts(lookup).enumerated().filter { places.contains($0.offset) }
         let lists = [root.included] + parts.map(\.element.definition.included)
         let members = IDSet(lists.joined().filter(named.contains))
         let excluded = IDSet(patch.excluded.isEmpty ? [] : root.excluded)
-        let confirmed = [
-            patch.added.filter(members.contains) + patch.removed.filter { !members.contains($0) },
-            patch.excluded.filter(excluded.contains),
-        ]
-        let kept = confirmed.map { $0.count <= ChangeSetLimits.confirmedIDsMax ? $0 : [] }
-        var result = stored
-        (result.set.confirmedIDs, result.set.confirmedExclusions) = (kept[0], kept[1])
-        result.set.hasConfirmedMore = kept.map(\.count) != confirmed.map(\.count)
-        return result
+        found.added = patch.added.filter(members.contains)
+        found.removed = patch.removed.filter { !members.contains($0) }
+        found.excluded = patch.excluded.filter(excluded.contains)
+        let count = found.count
+        if found.added.count + found.removed.count > ChangeSetLimits.confirmedIDsMax {
+            (found.added, found.removed) = ([], [])
+        }
+        if found.excluded.count > ChangeSetLimits.confirmedIDsMax { found.excluded = [] }
+        return (found, found.count < count)
+    }
+
+    /// The same for an applied set, whose list is still as it has found it; `nil` if it has confirmed nothing.
+    func confirmed(by set: ChangeSet) -> SegmentPatch? {
+        guard !(set.confirmedIDs.isEmpty && set.confirmedExclusions.isEmpty),
+            let place = set.places.first, let key = set.segments.first
+        else { return nil }
+        var patch = SegmentPatch(environment: place, key: key, attribute: "")
+        (patch.added, patch.excluded) = (set.confirmedIDs, set.confirmedExclusions)
+        var found = self.confirmed(by: patch).patch
+        found.removed = set.confirmedIDs.lacking(in: found.added)
+        return found
     }
 
     /// The applied sets that have confirmed IDs of a segment.

@@ -17,3 +17,12 @@ package struct IDSet: Sendable {
     @discardableResult
     mutating func remove(_ id: String) -> Bool { self.values.remove(.string(id)) != nil }
 }
+
+extension [String] {
+    /// The IDs that another list lacks, in their order.
+    package func lacking(in other: [String]) -> [String] {
+        guard !self.isEmpty else { return [] }
+        let known = IDSet(other)
+        return self.filter { !known.contains($0) }
+    }
+}

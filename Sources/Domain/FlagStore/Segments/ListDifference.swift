@@ -4,20 +4,18 @@ internal import Flags
 struct ListDifference: Sendable {
     /// The segment afterwards, without its parts; `nil` if it was removed.
     let root: SegmentDefinition?
+    private let newIDs: [String]
     private let joined: IDSet
     private let left: IDSet
     private let excluded: IDSet
 
     init(from before: SegmentVersion, to after: SegmentVersion) {
-        func new(_ ids: [String]?, since old: [String]?) -> IDSet {
-            let known = IDSet(old ?? [])
-            return IDSet((ids ?? []).lazy.filter { !known.contains($0) })
-        }
         let (old, now) = (before.whole, after.whole)
         self.root = after.root
-        self.joined = new(now?.included, since: old?.included)
-        self.left = new(old?.included, since: now?.included)
-        self.excluded = new(now?.excluded, since: old?.excluded)
+        self.newIDs = (now?.included ?? []).lacking(in: old?.included ?? [])
+        self.joined = IDSet(self.newIDs)
+        self.left = IDSet((old?.included ?? []).lacking(in: now?.included ?? []))
+        self.excluded = IDSet((now?.excluded ?? []).lacking(in: old?.excluded ?? []))
     }
 
     var isEmpty: Bool { self.joined.isEmpty && self.left.isEmpty && self.excluded.isEmpty }
@@ -42,7 +40,12 @@ struct ListDifference: Sendable {
         } + patch.removed.filter { self.joined.contains($0) && !awaited.contains($0) }
     }
 
-    /// Those of them that it must leave out; an exclusion holds against an ID that only joins, and can be undone.
+    /// The IDs that have joined, and that a patch does not name, in the order of the list.
+    func joined(unknownTo patch: SegmentPatch) -> [String] {
+        self.newIDs.lacking(in: patch.ids)
+    }
+
+    /// Those of its `opposites` that a patch must leave out; an exclusion holds against an ID that only joins, and can be undone.
     func passed(by patch: SegmentPatch, among opposites: [String]) -> IDSet {
         let readmitted = IDSet(patch.readmitted)
         return IDSet(

@@ -41,7 +41,8 @@ package final class SegmentIndex {
     /// A segment without its parts, or a part.
     package subscript(key: String) -> SegmentDefinition? { self.lookup(key)?.definition }
 
-    func isChanged(_ key: String) -> Bool { self.changed.contains(key) }
+    /// Whether a whole segment differs from that of `base`.
+    package func isChanged(_ key: String) -> Bool { self.changed.contains(key) }
 
     /// Whether its members are the IDs of a field that it includes, and nobody else.
     func isList(_ key: String, of field: String) -> Bool {
@@ -78,12 +79,12 @@ package final class SegmentIndex {
     }
 
     /// Whether a whole segment includes an ID, and does not exclude it.
-    func lists(_ id: Value, in key: String) -> Bool {
+    package func lists(_ id: Value, in key: String) -> Bool {
         self.ids(of: key).contains(id) && !self.entries(.excluded, of: key).contains(id)
     }
 
     /// The IDs that some segments list, and that none of some segments of its base included.
-    func members(of keys: Set<String>, lackingIn old: Set<String>) -> Set<Value> {
+    package func members(of keys: Set<String>, lackingIn old: Set<String>) -> Set<Value> {
         guard !keys.isEmpty else { return [] }
         if let known = self.newMembers[[keys, old]] { return known }
         var ids = Set(

@@ -233,6 +233,7 @@ extension ChangeSet {
         for part in parts {
             defer { last = part }
             guard part.object.kind == .segment else { continue }
+            if part.command.segmentPatch?.isExclusive == true { self.replacesList = true }
             let key = SegmentDefinition.shownKey(of: part.object.subject)
             if self.segments.count < ChangeSetLimits.flagsNamedMax, !self.segments.contains(key) {
                 self.segments.append(key)

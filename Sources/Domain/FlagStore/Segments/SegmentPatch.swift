@@ -129,6 +129,11 @@ extension [SegmentDefinition] {
 }
 
 extension Command {
+    /// The segment or the part that it stores; `nil` for other commands.
+    package var statedSegment: SegmentDefinition? {
+        if case .putSegment(_, let segment) = self { segment } else { nil }
+    }
+
     /// `nil` for other commands.
     package var segmentPatch: SegmentPatch? {
         guard case .tenancy(let command) = self, case .patchSegment(let patch) = command.kind else {
@@ -174,6 +179,30 @@ extension FlagStore {
         }
         guard stored.isSegmentPatch else { return stored }
         return stored.with(portions: [try self.resolved(Array(stored.parts))])
+    }
+
+    /// The edit of one list that a waiting set would make in this state, also if it states whole segments; `nil` if it has none.
+    package func patch(of list: ChangedObject, in stored: StoredChangeSet) -> SegmentPatch? {
+        guard !stored.isSegmentPatch else {
+            return stored.parts.first?.object == list ? SegmentPatch(stored.parts) : nil
+        }
+        // An ID can move to another part of the list.
+        let own = stored.parts.filter {
+            $0.object.kind == .segment && $0.object.environment == list.environment
+                && SegmentDefinition.shownKey(of: $0.object.subject) == list.subject
+        }
+        guard let place = own.first?.place else { return nil }
+        let old = own.compactMap { self.segment(place, $0.object.subject)?.definition }
+        let new = own.compactMap(\.command.statedSegment)
+        let (members, excluded) = (
+            [old, new].map { $0.flatMap(\.included) }, [old, new].map { $0.flatMap(\.excluded) }
+        )
+        var patch = SegmentPatch(environment: place, key: list.subject, attribute: "")
+        patch.added = members[1].lacking(in: members[0])
+        patch.removed = members[0].lacking(in: members[1])
+        patch.excluded = excluded[1].lacking(in: excluded[0])
+        patch.readmitted = new.isEmpty ? [] : excluded[0].lacking(in: excluded[1])
+        return patch
     }
 
     /// Refuses a patch that is based on an earlier state of its whole list.

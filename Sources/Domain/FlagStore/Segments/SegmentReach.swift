@@ -88,6 +88,16 @@ package struct SegmentReach {
             .subtracting(members(self.stopping))
     }
 
+    /// The IDs that have left one of `stopping` since an earlier version, for a place that gives them the flag.
+    package func ids(movedOutOf key: String, since before: SegmentReach) -> Set<Value> {
+        guard self.segments.isChanged(key), let field = self.segments[key]?.field else { return [] }
+        let left = before.segments.ids(of: key).subtracting(self.segments.ids(of: key))
+        let given = [before, self].map {
+            $0.ids(givenBesides: key, among: left).union($0.values(of: field).intersection(left))
+        }
+        return given[1].subtracting(given[0]).subtracting(self.ids(exceptedFrom: key, among: left))
+    }
+
     /// The users who are ahead of one of `stopping`, and were not ahead of a segment of an earlier version.
     func lead(over stop: String, replacing key: String, of before: SegmentReach) -> Lead {
         guard let field = before.segments[key]?.field, self.segments[stop]?.field == field else {

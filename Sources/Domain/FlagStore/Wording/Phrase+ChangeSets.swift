@@ -128,6 +128,12 @@ extension Phrase {
             "its time passed before the cluster was restored: schedule it again if it is still wanted",
         es: "su hora pasó antes de restaurar el clúster: vuelve a programarlo si aún hace falta"
     )
+    package static let endedForSwitch = Phrase(
+        en:
+            "the end date of flag {0} has passed by then, so nobody would get it; change that date first",
+        es:
+            "la fecha de fin del flag {0} ya habrá pasado, así que nadie lo recibiría; cambia antes esa fecha"
+    )
     static let offForSwitch = Phrase(
         en: "flag {0} is off by then, and this only adds users to a flag that is on",
         es:

@@ -2183,6 +2183,8 @@ package struct ChangeSet: Hashable, Sendable {
     package var supersedes: Revision
     /// Whether `confirmed_ids` or `confirmed_exclusions` is empty because it would be too long.
     package var hasConfirmedMore: Bool
+    /// For an edit of a segment: whether its author has asked for a list of only its IDs.
+    package var replacesList: Bool
 
     package init(
         id: Revision,
@@ -2219,7 +2221,8 @@ package struct ChangeSet: Hashable, Sendable {
         confirmedExclusions: [String] = [],
         intent: SwitchIntent? = nil,
         supersedes: Revision = .zero,
-        hasConfirmedMore: Bool = false
+        hasConfirmedMore: Bool = false,
+        replacesList: Bool = false
     ) {
         self.id = id
         self.organization = organization
@@ -2256,6 +2259,7 @@ package struct ChangeSet: Hashable, Sendable {
         self.intent = intent
         self.supersedes = supersedes
         self.hasConfirmedMore = hasConfirmedMore
+        self.replacesList = replacesList
     }
 
     /// Compares strings by their bytes, without Unicode normalization.
@@ -2277,14 +2281,14 @@ package struct ChangeSet: Hashable, Sendable {
             && lhs.confirmedIDs.isSame(as: rhs.confirmedIDs)
             && lhs.confirmedExclusions.isSame(as: rhs.confirmedExclusions)
             && lhs.intent == rhs.intent && lhs.supersedes == rhs.supersedes
-            && lhs.hasConfirmedMore == rhs.hasConfirmedMore
+            && lhs.hasConfirmedMore == rhs.hasConfirmedMore && lhs.replacesList == rhs.replacesList
     }
 }
 
 extension ChangeSet: Packed {
     /// At least as many bytes as it takes on the wire.
     package var packedBytesMax: Int {
-        fieldBytesMax * 35 + self.organization.packedBytesMax + self.source.packedBytesMax
+        fieldBytesMax * 36 + self.organization.packedBytesMax + self.source.packedBytesMax
             + self.reason.packedBytesMax + self.author.packedBytesMax
             + self.authorToken.packedBytesMax + self.environments.packedBytesMax
             + self.flags.packedBytesMax + self.counts.packedBytesMax + self.conflict.packedBytesMax
@@ -2304,7 +2308,7 @@ extension ChangeSet: Documented {
         "finished_at", "finished_by", "revision", "undoes", "home", "approved", "approvals",
         "source_name", "first_created_at", "mergeable", "list_counts", "segments", "first_id",
         "id_counts", "confirmed_ids", "confirmed_exclusions", "intent", "supersedes",
-        "confirmed_more",
+        "confirmed_more", "replaces_list",
     ]
 
     /// An object of `id`, `organization`, `state`, `source`, `reason`, `author`,
@@ -2312,7 +2316,7 @@ extension ChangeSet: Documented {
     /// `conflict`, `problem`, `first_revision`, `finished_at`, `finished_by`, `revision`,
     /// `undoes`, `home`, `approved`, `approvals`, `source_name`, `first_created_at`,
     /// `mergeable`, `list_counts`, `segments`, `first_id`, `id_counts`, `confirmed_ids`,
-    /// `confirmed_exclusions`, `intent`, `supersedes`, `confirmed_more`.
+    /// `confirmed_exclusions`, `intent`, `supersedes`, `confirmed_more`, `replaces_list`.
     package var document: Value {
         .document([
             "id": .whole(self.id.rawValue), "organization": .string(self.organization),
@@ -2335,6 +2339,7 @@ extension ChangeSet: Documented {
             "intent": self.intent.map(\.document) ?? .null,
             "supersedes": .revision(self.supersedes),
             "confirmed_more": .ifTrue(self.hasConfirmedMore),
+            "replaces_list": .ifTrue(self.replacesList),
         ])
     }
 
@@ -2380,7 +2385,8 @@ extension ChangeSet: Documented {
             confirmedExclusions: try reader.texts("confirmed_exclusions"),
             intent: try reader.itemIfAny("intent"),
             supersedes: try reader.revision("supersedes"),
-            hasConfirmedMore: try reader.bool("confirmed_more", default: false)
+            hasConfirmedMore: try reader.bool("confirmed_more", default: false),
+            replacesList: try reader.bool("replaces_list", default: false)
         )
     }
 }

@@ -61,6 +61,7 @@ extension ChangeSet: WireStruct {
         message.intent = self.intent?.build(in: arena)
         message.supersedes = self.supersedes.rawValue
         message.confirmed_more = self.hasConfirmedMore ? 1 : 0
+        message.replaces_list = self.replacesList ? 1 : 0
     }
 
     package init(_ message: UnsafePointer<Bandera__Flags__V1__ChangeSet>) throws(WireError) {
@@ -133,7 +134,8 @@ extension ChangeSet: WireStruct {
             ),
             intent: try readMessageIfAny(raw.intent),
             supersedes: Revision(raw.supersedes),
-            hasConfirmedMore: raw.confirmed_more != 0
+            hasConfirmedMore: raw.confirmed_more != 0,
+            replacesList: raw.replaces_list != 0
         )
     }
 }

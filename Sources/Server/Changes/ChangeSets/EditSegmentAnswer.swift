@@ -58,6 +58,8 @@ extension EditSegmentRequest: ChangeSetRequest {
         } catch {
             throw .invalid(error.phrase)
         }
+        // Whether the IDs that it finds as it wants them leave the waiting edits too.
+        var overrules = false
         if context.store.cluster.format >= FormatLevel.fifth {
             // An imported list can be older than the end of somebody's access, so it decides only its new IDs, unless it blocks.
             let isDecision = made.count > 0 && (!self.adds || !self.isImport || isBlocklist)
@@ -65,11 +67,11 @@ extension EditSegmentRequest: ChangeSetRequest {
             let restates =
                 !self.terms.at.isEmpty || isDecision && (self.terms.isProposal || hasFewOthers)
             let stored = restates ? self.restating(ids, as: made, for: segment, present) : made
+            let keepsOut = isBlocklist == self.adds && !self.terms.waits && hasFewOthers
             draft.writes = []
             if stored.count > 0 || known == nil {
                 draft.patch = stored.parts(basedOn: self.terms.basedOn)
-            } else if isBlocklist == self.adds, !self.isExclusive, !self.terms.waits,
-                hasFewOthers,
+            } else if keepsOut, !self.isExclusive,
                 !present.hasConfirmed(ids, of: self.key, in: place)
             {
                 // It keeps a flag from users, as somebody else has done before.
@@ -77,6 +79,11 @@ extension EditSegmentRequest: ChangeSetRequest {
                     basedOn: nil
                 )
             }
+            overrules =
+                keepsOut
+                && (restates
+                    || !draft.confirmation.isEmpty
+                        && context.caller.authority.permits(.release, in: place))
         }
         draft.summary = self.summary(of: made, for: segment, isNew: known == nil, ids.count, list)
         draft.warnings =
@@ -88,7 +95,12 @@ extension EditSegmentRequest: ChangeSetRequest {
         if isBlocklist, self.adds {
             draft.warnings += context.store.warnings(aboutKnownAmong: ids, besides: made)
         }
-        draft.reminders = try self.reminders(about: seen, besides: made, in: present)
+        draft.reminders = try self.reminders(
+            about: seen,
+            besides: made,
+            overrules: overrules,
+            in: present
+        )
         return draft
     }
 
@@ -155,92 +167,6 @@ extension EditSegmentRequest: ChangeSetRequest {
             patch.added.filter { members.contains($0) && leaving.contains($0) }
             + patch.removed.filter { !members.contains($0) }
         return patch
-    }
-
-    /// Names the first later schedule and the first proposal that will do the opposite for one of its IDs.
-    private func reminders(
-        about named: IDSet,
-        besides made: SegmentPatch,
-        in context: PlanningContext
-    ) throws(Status) -> [Revision: Phrase] {
-        let time = try ScheduledTime(self.terms.at, of: self.organization, in: context)?.time
-        let changed = IDSet(time == nil ? made.ids : [])
-        var warnings: [Revision: Phrase] = [:]
-        let (schedules, proposals) = context.waitingSets(of: self.organization, after: time)
-        for sets in [schedules, proposals] {
-            for stored in sets {
-                let place = made.environment
-                var ids = self.reversedIDs(
-                    among: named,
-                    unless: changed,
-                    changedBy: stored,
-                    in: place,
-                    context.store
-                )
-                let addsOthers = ids.isEmpty && self.isExclusive
-                if addsOthers, let patch = SegmentPatch(stored.parts), patch.environment == place,
-                    patch.key == self.key
-                {
-                    ids = patch.added.filter { !named.contains($0) && !changed.contains($0) }
-                }
-                let outlasted = context.reminder(
-                    of: stored,
-                    outlastedBy: made,
-                    isScheduled: time != nil
-                )
-                let reversed =
-                    ids.isEmpty
-                    ? nil
-                    : context.reminder(
-                        of: stored,
-                        adding: !self.adds || addsOthers,
-                        ids,
-                        in: place,
-                        isEdit: !self.isExclusive
-                    )
-                // An exclusion outlasts the very IDs that the set adds.
-                let all = [self.excludes && reversed != nil ? nil : outlasted, reversed].compactMap(
-                    \.self
-                )
-                guard let first = all.first else { continue }
-                warnings[stored.set.id] = all.dropFirst().reduce(first) { .nextReason($0, $1) }
-                break
-            }
-        }
-        return warnings
-    }
-
-    /// - Parameter changed: the IDs that leave a patch, unless it awaits them.
-    private func reversedIDs(
-        among ids: IDSet,
-        unless changed: IDSet,
-        changedBy stored: StoredChangeSet,
-        in place: EnvironmentID,
-        _ store: FlagStore
-    ) -> [String] {
-        if let patch = SegmentPatch(stored.parts) {
-            guard patch.environment == place, patch.key == self.key else { return [] }
-            let awaited = IDSet(patch.awaited)
-            // A waiting edit ends only the exclusions that its author has seen.
-            guard !self.excludes else {
-                return patch.readmitted.filter { ids.contains($0) && !changed.contains($0) }
-            }
-            return (self.isRemoval ? patch.added : patch.removed).filter {
-                ids.contains($0) && (!changed.contains($0) || awaited.contains($0))
-            } + patch.excluded.filter { self.adds && ids.contains($0) }
-        }
-        guard !self.excludes else { return [] }
-        // An ID can move to another part of the list.
-        var (old, new): ([String], [String]) = ([], [])
-        for part in stored.parts
-        where part.object.kind == .segment && part.place == place
-            && SegmentDefinition.shownKey(of: part.object.subject) == self.key
-        {
-            old += store.segment(place, part.object.subject)?.definition.included ?? []
-            if case .putSegment(_, let segment) = part.command { new += segment.included }
-        }
-        let (with, without) = self.isRemoval ? (new, IDSet(old)) : (old, IDSet(new))
-        return with.filter { ids.contains($0) && !without.contains($0) }
     }
 
     /// The IDs of its file, if their heading is that of companies and no other column is that of users.

@@ -24,26 +24,24 @@ extension PlanningContext {
     ///
     /// - Parameter isEdit: whether the request does the opposite for them, and could do so right after the set.
     func reminder(
-        of stored: StoredChangeSet,
+        of set: ChangeSet,
+        making patch: SegmentPatch,
         adding: Bool,
         _ ids: [String],
-        in place: EnvironmentID,
         isEdit: Bool = false
     ) -> Phrase {
-        let set = stored.set
         let time =
             set.at.map { Phrase.atTime(self.scheduledTime($0, of: set.organization)) }
             ?? .afterApproval
-        let patch = SegmentPatch(stored.parts)
-        let others = (patch?.count ?? 0) - ids.count
+        let others = patch.count - ids.count
         var detail = others > 0 ? Phrase.withOtherIDs(time, others) : time
         if others > 0, isEdit, let at = set.at { detail = .repeatThen(detail, at.rfc3339) }
-        let leaving: Phrase = patch?.excluded.isEmpty == false ? .setExcludesID : .setRemovesID
+        let leaving: Phrase = patch.excluded.contains(ids[0]) ? .setExcludesID : .setRemovesID
         return (adding ? .setAddsID : leaving)(
             set.id,
             ids.shortList { TextRules.abridged($0) },
             detail,
-            set.at == nil ? Phrase.rejectCommand(set.id, place) : .cancelCommand(set.id)
+            set.at == nil ? Phrase.rejectCommand(set.id, patch.environment) : .cancelCommand(set.id)
         )
     }
 
@@ -65,10 +63,13 @@ extension PlanningContext {
         return .outlastReplacement(stored.set.id, ids.shortList { TextRules.abridged($0) })
     }
 
-    /// Whether the caller has confirmed some IDs since the last change of their segment.
+    /// Whether the caller has confirmed some IDs since the last change of their segment, made or waiting.
     func hasConfirmed(_ ids: [String], of key: String, in place: EnvironmentID) -> Bool {
         let lookup = { self.store.segment(place, $0) }
-        let last = lookup(key)?.stamped(lookup).revision ?? .zero
+        let waiting = self.store.changeSets(of: place.organization).first {
+            $0.isWaiting && $0.segments.contains(key)
+        }
+        let last = max(lookup(key)?.stamped(lookup).revision ?? .zero, waiting?.id ?? .zero)
         return self.store.confirmations(of: key, in: place).contains {
             $0.author == self.caller.actor && $0.revision > last
                 && ids.allSatisfy(IDSet($0.confirmedIDs + $0.confirmedExclusions).contains)
@@ -94,7 +95,7 @@ extension PlanningContext {
             let lost = patch.removed.filter(ids.contains)
             guard !lost.isEmpty else { return nil }
             return (
-                stored.set.id, self.reminder(of: stored, adding: false, lost, in: patch.environment)
+                stored.set.id, self.reminder(of: stored.set, making: patch, adding: false, lost)
             )
         }
     }

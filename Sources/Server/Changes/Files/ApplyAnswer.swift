@@ -132,6 +132,7 @@ extension ApplyRequest: ChangeSetRequest {
                 found.failure(of: written, of: owner, in: planning.store)
                 ?? LaunchLimits(in: self.differences, of: owner, in: planning)
                 .failure(of: rest, at: time, held: causes.shown, found.awaited)
+                ?? ScheduledGains.failure(of: rest, of: owner, at: time, in: planning)
             try Status.declaring { () throws(FileFailure) in if let failure { throw failure } }
             answer.warnings = found.warnings(aboutWriting: Set(rest.map(\.object.shown)))
             answer.drift = FileDrift.list(causes, of: owner)

@@ -83,6 +83,12 @@ struct FileComparison: Sendable {
             )
             ?? LaunchLimits(in: all.changes, of: all.owner, in: context)
             .failure(of: plan.steps.map(\.change), at: time, held: undone, found.awaited)
+            ?? ScheduledGains.failure(
+                of: plan.request.overwrites ? [] : plan.steps.flatMap(\.stored).map(\.change),
+                of: all.owner,
+                at: time,
+                in: context
+            )
         self.source = source
         self.owner = all.owner
         let (actor, cluster) = (context.caller.actor, context.readableCluster)

@@ -212,10 +212,13 @@ struct ProtectedChanges: Sendable {
             }
             return causes.isEmpty ? nil : causes
         }
-        for (segment, revision) in Self.neededSegments(by: searches, segments) {
+        let needed = Self.neededSegments(by: searches, segments).map {
+            ($0, DriftCause.turnedOff($1))
+        }
+        for (segment, cause) in self.scheduledSegments + needed {
             guard let file = searches[segment]?.wanted, file[ObjectFields.existence] == nil
             else { continue }
-            causes[segment] = [ObjectFields.existence: .turnedOff(revision)]
+            causes[segment] = [ObjectFields.existence: cause]
         }
         return Protection(
             causes,
@@ -256,6 +259,18 @@ struct ProtectedChanges: Sendable {
             guard !isLast else { continue }
             for part in parts where searches[part]?.causes[name]?.isSchedule == false {
                 searches[part]?.causes[name] = nil
+            }
+        }
+    }
+
+    /// The segments for which schedules will turn flags off.
+    private var scheduledSegments: [(ChangedObject, DriftCause)] {
+        self.context.store.schedules(of: self.owner).flatMap { stored in
+            (stored.set.intent?.exception?.clauses.segmentKeys ?? []).map {
+                (
+                    ChangedObject(.segment, $0, in: stored.set.environments[0]),
+                    .scheduled(stored.set.id)
+                )
             }
         }
     }

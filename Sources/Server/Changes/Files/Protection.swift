@@ -135,8 +135,9 @@ struct Protection: Sendable {
         in store: FlagStore
     ) -> FileFailure? {
         let searches = self.segments.values + self.passed
-        guard !searches.isEmpty || !self.lists.isEmpty else { return nil }
-        return BypassedStops(by: changes(), of: organization, in: store)
+        let stopped = self.stops.mapValues { $0.segments.map(\.key) }.filter { !$1.isEmpty }
+        guard !searches.isEmpty || !self.lists.isEmpty || !stopped.isEmpty else { return nil }
+        return BypassedStops(by: changes(), of: organization, stopped: stopped, in: store)
             .failure(for: searches, scheduled: self.lists)
     }
 

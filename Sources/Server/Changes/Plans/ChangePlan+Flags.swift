@@ -35,11 +35,25 @@ extension ChangePlan {
             let named = { (field: String, end: Int) in
                 rows[..<end].filter { $0.list?.field == field && $0.share > .none }.flatMap(\.ids)
             }
-            let companies = flag.rolloutAudience.companies
-            var ids = Set(companies.isEmpty ? [] : before.rolloutAudience.companies).subtracting(
-                companies
-            )
-            .intersection(named(OverrideLevel.company.attribute, rows.endIndex))
+            var ids = Set<String>()
+            lazy var groups = [before, flag].map {
+                FlagGroups($0).groups.filter { $0.share > .none }
+            }
+            for (field, list) in Audience.fields {
+                let kept = flag.rolloutAudience[keyPath: list]
+                let left = Set(
+                    kept.isEmpty ? [] : before.rolloutAudience[keyPath: list].lacking(in: kept)
+                )
+                guard !left.isEmpty else { continue }
+                let own = groups[1].filter {
+                    $0.condition.listedField == field && groups[0].contains($0)
+                }
+                ids.formUnion(
+                    left.intersection(
+                        named(field, rows.endIndex) + own.flatMap(\.condition[0].texts)
+                    )
+                )
+            }
             for (index, rule) in rows.enumerated() where rule.isStop {
                 guard let field = rule.field,
                     let listed = rule.list.map({ Set($0.values) }) ?? rule.listed[field]
@@ -92,6 +106,30 @@ extension ChangePlan {
                 ended.reason.isEmpty
                     ? warning : .withItsReason(warning, TextRules.abridged(ended.reason))
             ])
+        }
+    }
+
+    /// Warns of the "offs" of a prerequisite that a flag no longer follows.
+    mutating func checkDroppedPrerequisites(leaving store: FlagStore) {
+        for case .flag(let row) in self.effects {
+            let old = row.before?.targeting.prerequisites ?? []
+            guard !old.isEmpty, let flag = store.flag(row.environment, row.after.key)?.flag,
+                flag.isServing
+            else { continue }
+            for needed in old
+            where !flag.targeting.prerequisites.contains(where: { $0.flag == needed.flag }) {
+                guard let other = self.before.flag(row.environment, needed.flag)?.flag,
+                    needed.variations.allSatisfy(other.isOn)
+                else { continue }
+                let stops = other.recipientRows.filter {
+                    $0.isException && !$0.group.condition.isEmpty
+                }
+                if !other.isServing {
+                    self.warn([.dropsOffPrerequisite(flag.key, other.key)])
+                } else if !stops.isEmpty {
+                    self.warn([.dropsPrerequisiteStops(flag.key, other.key, stops.phrase { $1 })])
+                }
+            }
         }
     }
 

@@ -1,9 +1,11 @@
 internal import Advice
 package import BanderaClientProtocol
+internal import BanderaReleases
 package import BanderaWire
 internal import Declarative
 internal import FlagStore
 internal import Flags
+internal import Merging
 internal import Service
 
 extension ChangePlan {
@@ -75,6 +77,19 @@ extension ChangePlan {
         self.turnsOff = draft.turnsOff
         self.conflicts = stopped
         self.at = schedule?.time
+        if let at, let part = draft.writes.first?.part, let place = part.place {
+            let key = FlagKey(part.object.subject)
+            if self.intent?.addsUsers == true,
+                self.before.flag(place, key)?.flag.hasEnded(at: at) == true
+            {
+                throw Status(Refusal(code: .illegalTransition, message: .endedForSwitch(key)))
+            }
+            if draft.source.isEmpty, draft.writes.count == 1, part.command.onlyDisables,
+                context.store.cluster.format >= FormatLevel.fifth
+            {
+                self.intent = SwitchIntent(isOn: false)
+            }
+        }
         self.warn(draft.warnings)
         self.warnOfEarlierSets(in: context)
 
@@ -277,6 +292,12 @@ extension PlanningContext {
 }
 
 extension Command {
+    /// Whether it does what `flag off` does for everybody, and no more.
+    var onlyDisables: Bool {
+        guard case .updateFlag(_, _, let patch) = self else { return false }
+        return patch.enabled == false && patch.fields == [.enabled]
+    }
+
     fileprivate var statesLists: Bool {
         guard case .updateFlag(_, _, let patch) = self else { return false }
         return !patch.fields.isDisjoint(with: FlagPatch.lists)

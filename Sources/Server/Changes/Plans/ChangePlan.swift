@@ -221,6 +221,7 @@ extension ChangePlan {
         if self.source == FilePlan.source { self.checkNewStops(leaving: after) }
         self.checkNamedIDs(leaving: after)
         self.checkEndedStops(leaving: after, by: context.caller.actor)
+        self.checkDroppedPrerequisites(leaving: after)
         if asked.count == 1 { self.checkRestore(asked[0].command) }
         self.checkWaitingChanges(
             against: self.patch.isEmpty ? asked : self.patch,
@@ -253,6 +254,9 @@ extension ChangePlan {
             succession: self.succession
         )
         (origin.intent, origin.flag) = (self.intent, asked.first?.object)
+        if proposer == nil, let patch = SegmentPatch(self.patch + self.confirmation) {
+            origin.confirmed = self.before.confirmed(by: patch).patch
+        }
         // The dry run of a single write has done this.
         if self.isAtomic { next.follow(self.effects, of: organization, from: origin) }
         var intended = IntendedChange(asked, effects: self.effects)

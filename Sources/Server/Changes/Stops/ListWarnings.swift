@@ -101,15 +101,15 @@ struct ListWarnings {
         guard self.store.segment(self.place, key)?.definition.field == Flag.targetingKeyName else {
             return [named, others].compactMap(\.self)
         }
-        let companies = [others].compactMap(\.self) + self.laterPasses(of: key, in: name, reach)
+        let companies = [others, self.laterPass(of: key, in: name, reach)].compactMap(\.self)
         return [named].compactMap(\.self) + companies.map { .putSegmentFirst($0) }
     }
 
     /// Names the waiting switches and overrides that will put companies ahead of a blocklist.
-    private func laterPasses(of key: String, in name: FlagKey, _ reach: SegmentReach) -> [Phrase] {
+    private func laterPass(of key: String, in name: FlagKey, _ reach: SegmentReach) -> Phrase? {
         let object = ChangedObject(.flag, name.rawValue, in: self.place.environment)
         let owner = self.place.organization
-        guard let flag = self.store.flag(self.place, name)?.flag else { return [] }
+        guard let flag = self.store.flag(self.place, name)?.flag else { return nil }
         var result = flag
         var named: [(set: Revision, ids: [String])] = []
         var switched: Set<String> = []
@@ -127,7 +127,7 @@ struct ListWarnings {
                 result.override([override.subject], at: override.level, with: override.variation)
             }
         }
-        guard named.contains(where: { !$0.ids.isEmpty }) else { return [] }
+        guard named.contains(where: { !$0.ids.isEmpty }) else { return nil }
         result =
             result.switched(by: SwitchIntent(isOn: true, companies: switched.sorted())) ?? result
         let ids = SegmentReach(of: result, in: self.segments).others(passing: key).subtracting(
@@ -135,8 +135,7 @@ struct ListWarnings {
         )
         let sets = Set(named.filter { $0.ids.contains { ids.contains(.string($0)) } }.map(\.set))
             .sorted()
-        return ids.names.map { [.othersWillPass(sets.shortList(\.description), name, $0, key)] }
-            ?? []
+        return ids.names.map { .othersWillPass(sets.shortList(\.description), name, $0, key) }
     }
 
     /// The blocked IDs that a switch names, and the scheduled block that it goes ahead of.

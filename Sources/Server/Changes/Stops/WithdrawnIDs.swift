@@ -19,13 +19,6 @@ struct WithdrawnIDs: Sendable {
         let sent: SentElements
     }
 
-    private struct SegmentChange: Sendable {
-        let place: EnvironmentID
-        let start: SegmentDefinition
-        let result: SegmentDefinition
-        let sent: SentElements
-    }
-
     /// A value of a field.
     private struct Entry: Hashable {
         let field: String
@@ -34,7 +27,7 @@ struct WithdrawnIDs: Sendable {
 
     private var edits: [Edit] = []
     /// Those of segments that get new rules.
-    private var lists: [SegmentChange] = []
+    private var lists: [WithdrawnMembers] = []
     /// The segments and parts that the files change, by their environments.
     private var segments: [String: [SegmentDefinition]] = [:]
 
@@ -71,7 +64,7 @@ struct WithdrawnIDs: Sendable {
                 !store.isBlocklist(segment.key, in: place)
             else { continue }
             self.lists.append(
-                SegmentChange(
+                WithdrawnMembers(
                     place: place,
                     start: start.joined(with: []),
                     result: segment.joined(with: []),
@@ -97,7 +90,7 @@ struct WithdrawnIDs: Sendable {
                 try Self.refuse(try Self.search(edit, since: flag, among: segments, ledger))
             }
         }
-        for edit in self.lists { try Self.refuse(try Self.search(edit, in: store, ledger)) }
+        for edit in self.lists { try Self.refuse(try edit.failure(ledger, in: store)) }
     }
 
     private static func refuse(_ failure: FileFailure?) throws(Status) {
@@ -158,52 +151,12 @@ struct WithdrawnIDs: Sendable {
         return rule.map { RuleEdit.failure(ofRule: "rule \($0) of \(place)") }
     }
 
-    private static func failure(giving object: String, to ids: String) -> FileFailure {
+    /// The refusal of files that give a flag or a segment to some IDs again.
+    static func failure(giving object: String, to ids: String) -> FileFailure {
         .conflict(
             "nothing was changed: with these files, \(object) would be on again for \(ids), which somebody has taken out of it",
             next: "to keep that, take it out of the files too; to end it, add it by hand first"
         )
-    }
-
-    /// The same for the new rules of a segment.
-    private static func search(
-        _ edit: SegmentChange,
-        in store: FlagStore,
-        _ ledger: Ledger
-    ) throws(Status) -> FileFailure? {
-        let (key, place) = (edit.start.key, edit.place)
-        let name = "segment \(key) in \(place)"
-        let listed = [edit.start, edit.result].map {
-            Set($0.rules.joined().filter { $0.listedField == edit.start.field }.flatMap(\.values))
-        }
-        let index = SegmentIndex { store.segment(place, $0) }
-        let returning = listed[1].subtracting(listed[0]).filter {
-            edit.sent.contains($0, in: ObjectFields.included) && !index.ids(of: key).contains($0)
-        }
-        if let ids = returning.names { return Self.failure(giving: name, to: ids) }
-        var rules = RuleEdit(from: edit.start, to: edit.result)
-        var returns = false
-        let list = Flag.Field.rules.rawValue
-        try Status.reading { () throws(LedgerError) in
-            try ledger.visitChanges(
-                of: ChangedObject(.segment, key, in: place.environment),
-                in: place.organization,
-                at: store.applied,
-                limit: ChangeLimits.objectHistoryRowsMax
-            ) { row in
-                let sent = (row.before[list].arrayItems ?? []).filter {
-                    edit.sent.contains($0, in: list)
-                }
-                let version = try? SegmentDefinition(
-                    document: .object(of: ["key": .string(key), list: .array(sent)])
-                )
-                returns =
-                    version?.rules.contains { rules.take($0, named: "", endedBy: row) == .returns }
-                    == true
-                return !returns && row.before != .null
-            }
-        }
-        return returns ? RuleEdit.failure(ofRule: "a rule of \(name)") : nil
     }
 
     /// Some of the values to which a version gives the flag, each with whether the source has sent it in that place.

@@ -28,7 +28,13 @@ extension SwitchFlagRequest: ChangeSetRequest {
         guard let flag = try context.liveFlag(self.key, in: place),
             let view = context.store.view(of: place)
         else { throw .noFlag(self.key, place) }
-        let wording = SwitchWording(flag, in: place, FlagSource(view, at: context.now), context)
+        let time = try ScheduledTime(self.terms.at, of: self.organization, in: present)?.time
+        let wording = SwitchWording(
+            flag,
+            in: place,
+            FlagSource(view, at: time ?? context.now),
+            context
+        )
         let switches = try self.switches(on: flag, naming: wording.directory, context.store)
         let start =
             self.isOn

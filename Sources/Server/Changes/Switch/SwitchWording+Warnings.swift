@@ -147,12 +147,16 @@ extension SwitchWording {
         return lost.isEmpty ? [] : [.exceptionsEnd(wanted.key, self.place, self.list(lost))]
     }
 
-    /// The warning about the companies that `on` names after an exception, although their group alone would give them the flag.
+    /// The warning about the companies and groups that `on` names after an exception, although a wider group alone would give them the flag.
     func warnings(aboutPinning switches: [FlagSwitch]) -> [Phrase] {
-        let stopped = self.repeated(by: switches.filter { $0.listedLevel == .company })
+        let stopped = self.repeated(
+            by: switches.filter { $0.listedLevel != .user && $0.group.share == .all }
+        )
         let groups = FlagGroups(self.flag).groups.filter { $0.share == .all }
-        let rows = stopped.filter { id in groups.contains { id.implies($0.condition) } }
-            .map { RecipientRow(UserGroup($0, at: .all), .list) }
+        let rows = stopped.filter { own in
+            groups.contains { own.implies($0.condition) && !own.isSame(as: $0.condition) }
+        }
+        .map { RecipientRow(UserGroup($0, at: .all), .list) }
         return rows.isEmpty ? [] : [.pinsIDs(self.flag.key, self.list(rows))]
     }
 

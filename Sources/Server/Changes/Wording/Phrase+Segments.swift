@@ -167,10 +167,21 @@ extension Phrase {
         es:
             "el conjunto de cambios {0} encenderá el flag {1} para {2}, también donde coincide el segmento {3}"
     )
-    static let targetsStay = Phrase(
-        en: "flag {0} stays on for {1}, because it also names them in a target or an override",
+    static let dropsOffPrerequisite = Phrase(
+        en: "flag {0} no longer needs flag {1}, which is off and has kept it off too",
+        es: "el flag {0} ya no necesita el flag {1}, que está apagado y también lo mantenía apagado"
+    )
+    static let dropsPrerequisiteStops = Phrase(
+        en:
+            "flag {0} no longer needs flag {1}, so the \"off\" of that flag for {2} no longer holds for it",
         es:
-            "el flag {0} sigue encendido para {1}, porque también los nombra en un target o un override"
+            "el flag {0} ya no necesita el flag {1}, así que el apagado de ese flag para {2} ya no vale para él"
+    )
+    static let targetsStay = Phrase(
+        en:
+            "flag {0} stays on for {1}, because it also names them in a target, an override or a group",
+        es:
+            "el flag {0} sigue encendido para {1}, porque también los nombra en un target, un override o un grupo"
     )
     static let putSegmentFirst = Phrase(
         en: "{0}; to put the segment first, turn the flag off for it",

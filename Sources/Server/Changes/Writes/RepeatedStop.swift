@@ -21,8 +21,7 @@ struct RepeatedStop: Sendable {
         let (place, key): (EnvironmentID, FlagKey)
         switch changes.first {
         case .setOverride(let own, let name, _): (place, key) = (own, name)
-        case .updateFlag(let own, let name, let patch)
-        where patch.enabled == false && patch.fields == [.enabled]:
+        case .updateFlag(let own, let name, _) where write.command.onlyDisables:
             (place, key) = (own, name)
         default: return nil
         }

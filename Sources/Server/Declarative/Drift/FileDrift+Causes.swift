@@ -154,6 +154,10 @@ extension FileDrift {
         case .turnedOff:
             self.wayOutOfStop.map { .driftOfStop(subject, self.revision, $0) }
                 ?? .driftOfAudience(subject, self.revision)
+        case .scheduled
+        where self.fields.isEmpty && self.object.kind == .segment
+            && place.flatMap({ current.segments[$0]?[self.subject] }) != nil:
+            .staysForSchedule(subject, self.revision)
         case .scheduled: naming(.driftOfSchedule(subject, self.revision))
         case .unchanged, .archived:
             isRolledBack ? .driftOfEmergency(subject) : naming(.driftOfSource(subject))

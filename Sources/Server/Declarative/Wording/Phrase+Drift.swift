@@ -92,6 +92,11 @@ extension Phrase {
         es:
             "drift en {0}: no se aplica, porque el conjunto de cambios {1} tiene programado este cambio; para adelantarlo, usa 'schedule move' u overwrite"
     )
+    static let staysForSchedule = Phrase(
+        en: "drift in {0}: it stays for change set {1}, which uses or removes it later",
+        es:
+            "drift en {0}: se conserva para el conjunto de cambios {1}, que lo usa o lo elimina después"
+    )
     static let driftAwaitsSchedule = Phrase(
         en:
             "drift in {0}: some edits of the files wait for change set {1}, and what others have changed stays; to make them earlier, use 'schedule move'",
