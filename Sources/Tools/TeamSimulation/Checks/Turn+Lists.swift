@@ -9,6 +9,7 @@ extension Turn {
         let calls = self.ran.isEmpty ? [self.done].compactMap(\.self) : self.ran.map(\.request.call)
         if calls.count == 1, calls[0].isLaunch, self.advanced.isEmpty {
             self.checkListedIDs(of: calls[0])
+            self.checkScheduledTesters(against: calls[0])
         }
         guard calls.count == 1, let call = calls.first,
             [.addToSegment, .removeFromSegment, .excludeFromSegment].contains(call.operation)
@@ -17,6 +18,14 @@ extension Turn {
         let named = call.body["ids"].items.map(\.text)
         let strays = before.symmetricDifference(after).subtracting(named)
         self.expect(strays.isEmpty, .list, "\(call.name) also changed \(strays.sorted().prefix(5))")
+        let ended = before.symmetricDifference(after).intersection(
+            self.ran.first?.request.overruled ?? []
+        )
+        self.expect(
+            ended.isEmpty,
+            .staysOff,
+            "\(call.name) ended a later decision about \(ended.sorted())"
+        )
         let isAdded = call.operation != .removeFromSegment
         // While it waited, a colleague can have changed an ID that it only restated.
         let expected = self.ran.first?.request.listed ?? named
@@ -40,17 +49,54 @@ extension Turn {
                 "a file removed its own \(lost.sorted()) from \(segment["key"].text)"
             )
         }
-        let testers = [self.before, self.after].map {
-            Set(
-                $0.flag(id)?.withListsInPlace().targeting.targets.filter { $0.variation == "on" }
-                    .flatMap(\.values) ?? []
-            )
-        }
+        let testers = [self.before, self.after].map { $0.flag(id)?.testers ?? [] }
         let listed = call.body["flags"].items.flatMap(\.["targets"].items).flatMap(
             \.["values"].items
         )
         let lost = testers[0].subtracting(testers[1]).intersection(listed.map(\.text))
         self.expect(lost.isEmpty, .list, "a file removed its own testers \(lost.sorted())")
+    }
+
+    /// Files name no tester early whom earlier files have scheduled, in whatever list.
+    private func checkScheduledTesters(against call: Call) {
+        let id = FlagID.all[0]
+        guard self.ran.isEmpty, !call.query.contains("overwrite"), let old = self.before.flag(id),
+            old.isServing, self.after.flag(id)?.isServing == true
+        else { return }
+        let gained = Set(self.moves(of: id).filter { $0.new == true }.map(\.user.targetingKey))
+            .intersection(self.after.pilots(of: id)).subtracting(self.before.pilots(of: id))
+        guard !gained.isEmpty, old.onVariation == "on", old.rollout == self.after.flag(id)?.rollout
+        else { return }
+        for stored in self.before.store.schedules(of: FlagID.organization)
+        where stored.set.source == ChangeSet.fileSource {
+            let parts = stored.parts.filter {
+                $0.place == id.environment && $0.object.subject == id.key
+            }
+            let early = gained.intersection(old.stating(parts, of: stored.set).testers)
+            self.expect(
+                early.isEmpty,
+                .schedule,
+                "files brought \(early.sorted()) before \(stored.set.id)"
+            )
+        }
+    }
+
+    /// The IDs that the call keeps from flags with the right to do so, and has found so in their list.
+    var repeatedBlocks: Set<String> {
+        guard let call = self.done, let (name, key) = call.segment,
+            [.addToSegment, .removeFromSegment, .excludeFromSegment].contains(call.operation),
+            self.roster.may(call.token, .release, in: name),
+            self.before.segment(key, in: name) != nil,
+            self.before.store.isBlocklist(
+                key,
+                in: EnvironmentID(organization: FlagID.organization, environment: name)
+            )
+                == (call.operation == .addToSegment)
+        else { return [] }
+        let list = self.before.list(editedBy: call)
+        return Set(call.body["ids"].items.map(\.text)).filter {
+            list.contains($0) == (call.operation != .removeFromSegment)
+        }
     }
 
     /// The IDs for which the turn has done the opposite of an edit of a list.
@@ -83,7 +129,28 @@ extension Turn {
     }
 }
 
+extension Flag {
+    /// The IDs in its targets that are on.
+    fileprivate var testers: Set<String> {
+        Set(
+            self.withListsInPlace().targeting.targets.filter { $0.variation == "on" }.flatMap(
+                \.values
+            )
+        )
+    }
+}
+
 extension Observation {
+    /// The testers of a flag, and the members of `beta` if a rule gives it to them.
+    fileprivate func pilots(of id: FlagID) -> Set<String> {
+        guard let flag = self.flag(id) else { return [] }
+        let hasRule = flag.targeting.rules.contains {
+            $0.clauses.segmentKeys == ["beta"] && flag.share(of: $0.serve) == .all
+        }
+        let beta = hasRule ? self.segment("beta", in: id.name) : nil
+        return flag.testers.union(Set(beta?.included ?? []).subtracting(beta?.excluded ?? []))
+    }
+
     /// The included IDs of the segment of a call, or the excluded ones if it edits those.
     func list(editedBy call: Call) -> Set<String> {
         let segment = self.segment(editedBy: call)

@@ -14,7 +14,7 @@ struct Journal {
         var listed: [String] = []
         /// Those for which only an earlier schedule makes it a change.
         var awaited: Set<String> = []
-        /// The IDs of its switch that somebody has turned off since, whether or not they were off already.
+        /// The IDs that somebody has kept from flags since, for its switch or its list, whether or not they were so already.
         var overruled: Set<String> = []
     }
 
@@ -89,6 +89,19 @@ struct Journal {
         if let call = turn.done, call.isStop, let ids = call.switchedIDs {
             for (id, request) in self.waiting where request.call.flag == call.flag {
                 self.waiting[id]?.overruled.formUnion(ids)
+            }
+        }
+        if let call = turn.done, case let ids = turn.repeatedBlocks, !ids.isEmpty {
+            let opposite: Operation =
+                call.operation == .addToSegment ? .removeFromSegment : .addToSegment
+            for (id, request) in self.waiting
+            where request.call.operation == opposite
+                && request.call.segment.map({ $0 == call.segment ?? ("", "") }) == true
+            {
+                self.waiting[id]?.listed.removeAll(where: ids.contains)
+                if call.operation != .excludeFromSegment {
+                    self.waiting[id]?.overruled.formUnion(ids)
+                }
             }
         }
         for (id, request) in self.waiting where !request.listed.isEmpty {

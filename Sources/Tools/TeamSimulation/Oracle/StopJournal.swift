@@ -26,6 +26,8 @@ struct StopJournal {
     private var stops: Set<Stop> = []
     /// The last step that has asked for each "off" that still holds, by its user or company; an empty name is the whole flag.
     private var asked: [FlagID: [String: Int]] = [:]
+    /// The same for those that schedules have made, which an older schedule may end if there is no second.
+    private var scheduled: [FlagID: [String: Int]] = [:]
 
     /// The "offs" that a turn has ended with change sets from before them, whether or not the flag was off already then.
     func overtaken(by turn: Turn) -> [String] {
@@ -48,9 +50,25 @@ struct StopJournal {
         if let call = turn.done, let id = call.flag {
             for name in call.stoppedNames { self.asked[id, default: [:]][name] = turn.step }
         }
-        for (id, names) in self.asked {
-            self.asked[id] = turn.after.flag(id).map { flag in
-                names.filter { flag.isOff(for: $0.key) }
+        if turn.call == nil, case let ran = turn.ran, ran.count == 1,
+            let request = ran.first?.request,
+            request.call.operation == .switchFlag, let id = request.call.flag
+        {
+            for name in request.call.stoppedNames {
+                let step = max(request.step, self.scheduled[id]?[name] ?? 0)
+                if !turn.edited.contains(id) {
+                    self.asked[id, default: [:]][name] = max(step, self.asked[id]?[name] ?? 0)
+                }
+                self.scheduled[id, default: [:]][name] = request.step
+            }
+        }
+        // Among several schedules, one can have ended an "off" that the next has made again.
+        if turn.ran.count > 1 { self.scheduled = [:] }
+        for list in [\Self.asked, \.scheduled] {
+            for (id, names) in self[keyPath: list] {
+                self[keyPath: list][id] = turn.after.flag(id).map { flag in
+                    names.filter { flag.isOff(for: $0.key) }
+                }
             }
         }
     }

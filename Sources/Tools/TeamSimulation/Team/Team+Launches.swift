@@ -4,6 +4,8 @@ internal import Flags
 struct LaunchFile {
     static let block = Self.rule("block", for: "blocked", serving: "off")
     static let pilots = Self.rule("pilots", for: "beta", serving: "on")
+    /// The same under another name.
+    static let renamed = Self.rule("early", for: "beta", serving: "on")
 
     /// The percentage of the team's files that are this one.
     var share: UInt64 = 0
@@ -66,7 +68,7 @@ extension Team {
             case 2:
                 let (block, pilots) = (LaunchFile.block, LaunchFile.pilots)
                 self.launch.rules = self.pick([
-                    [block], [block, pilots], [block, pilots], [pilots, block], [],
+                    [block], [block, pilots], [block, LaunchFile.renamed], [pilots, block], [],
                 ])
             case 3: self.launch.blocked = self.pick([["u7"], ["u7", "u8"], ["u8"]])
             default: self.launch.beta = self.users()
