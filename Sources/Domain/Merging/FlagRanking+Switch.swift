@@ -55,10 +55,14 @@ extension FlagRanking {
     }
 
     /// Makes an exception with the ID and the condition of a rule, in place of the rules that give the flag to the same group.
+    ///
+    /// A rule with a name stays behind it, and so remains its author's, or that of their files.
     package mutating func except(_ rule: Rule, isNamed: @escaping (Rule) -> Bool) {
         let key = rule.clauses.key
         let isSame = { (row: RankedRow) in row.own?.rule.clauses.key == key }
-        self.rows.removeAll { $0.share > .none && isSame($0) }
+        self.rows.removeAll {
+            $0.share > .none && isSame($0) && $0.own.map { isNamed($0.rule) } == false
+        }
         // A company that an override hides takes its place too, for the time after that override.
         self.rows = self.rows.map { [flag = self.flag] in
             $0.form == .target && $0.level == .company && $0.share > .none

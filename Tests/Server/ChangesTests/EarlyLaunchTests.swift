@@ -86,7 +86,7 @@ struct EarlyLaunchTests {
         try self.admin.run("flag off pay --segment a")
         try self.commit("{key: a, included: [u1, u2]}, {key: b, included: [u3]}\(rules)")
         let moved = "{key: a, included: [u1]}, {key: b, included: [u2, u3]}\(rules)"
-        #expect(try self.refusal(moved).contains(#"would be on again for "u2""#))
+        #expect(try self.refusal(moved).contains(#"could be on for "u2""#))
         try self.admin.run(way)
         try self.commit(moved)
         #expect(try self.gets("u2") == way.hasPrefix("segment"))
@@ -125,5 +125,18 @@ struct EarlyLaunchTests {
         try self.commit("\(pilot), rollout_percentage: 100", "--at 1h")
         let warnings = try self.admin.command("undo \(revision) --yes").error
         #expect(warnings.contains("will still be changed by change set"))
+    }
+
+    @Test func anAudienceLimitsAGroupBehindAnOverride() throws {
+        try self.admin.run("flag create pay")
+        try self.admin.run("flag on pay 99% --if", "user starts_with u")
+        try self.admin.run("flag override set pay on --for user=eva --at 1h")
+        try self.admin.run("flag off pay --if", "device = phone")
+        #expect(try self.gets("eva", after: 1) && self.gets("u1") && self.gets("u2"))
+        for plans in ["", "u1"] {
+            let file = "ignore: [state, overrides]\nflags: [{key: pay, target_plans: [\(plans)]}]"
+            try self.admin.command("apply -f - --source git", input: file)
+        }
+        #expect(try self.gets("eva") && self.gets("u1") && !self.gets("u2"))
     }
 }

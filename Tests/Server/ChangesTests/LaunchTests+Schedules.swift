@@ -73,12 +73,7 @@ extension LaunchTests {
         try self.run("flag on pay --everybody", "flag off pay \(group)")
         let id = try self.admin.run("flag on pay \(group) --propose")["id"]
         let warnings = try self.admin.command("flag off pay \(group) \(option)").error
-        let overrules = option.isEmpty
-        #expect(
-            warnings.contains(
-                overrules ? "outdates proposal \(id)" : "bandera proposal reject \(id)"
-            )
-        )
+        #expect(warnings.contains("outdates proposal \(id)"))
     }
 
     @Test func aRepeatedStopNamesASingleProposal() throws {

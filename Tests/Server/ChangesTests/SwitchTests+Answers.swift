@@ -39,14 +39,12 @@ extension SwitchTests {
         )
     }
 
-    @Test func anExceptionNamesTheRuleThatItReplaces() throws {
+    @Test func anExceptionLeavesARuleWithAName() throws {
         try self.admin.run("flag update dark --add-rule", "mx: region in MX")
         try self.run("on dark")
-        #expect(
-            try self.admin.command("flag off dark --region MX").error.contains(
-                "deletes the rule mx"
-            )
-        )
+        #expect(try !self.admin.command("flag off dark --region MX").error.contains("deletes"))
+        #expect(try self.admin.run("evaluate dark --user u --region MX")["value"] == false)
+        #expect(try self.admin.run("flag get dark")["rules"].array.last?["id"] == "mx")
     }
 
     @Test(arguments: ["--company globex", "--user ana", "--if beta=yes"])

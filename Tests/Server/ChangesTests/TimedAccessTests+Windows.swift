@@ -141,4 +141,80 @@ extension TimedAccessTests {
         try self.admin.run("flag remove-exception pay --company c1")
         #expect(try self.gets("--user ana --company c1 --plan PRO"))
     }
+
+    @Test(arguments: [
+        ["flag off pay", "flag on pay"],
+        ["flag off pay --user ana", "flag on pay --user ana"],
+        ["segment add block ana", "segment remove block ana"],
+    ])
+    func aProposedOffThatChangesNothingDecidesAtOnce(commands: [String]) throws {
+        try self.admin.run(commands[0])
+        let id = try self.admin.run("\(commands[1]) --at 1h")["id"]
+        let bob = try self.admin.addMember("bob")
+        try self.admin.run("environment put acme/production --approvals 1")
+        let outcome = try bob.command("\(commands[0]) --propose")
+        #expect(
+            outcome.error.contains("stops change set \(id)") && outcome.output.contains("unchanged")
+        )
+        try self.admin.run("environment put acme/production --approvals 0")
+        #expect(try !self.gets("--user ana", after: 1))
+    }
+
+    @Test(arguments: [
+        ["flag off pay", "flag on pay"],
+        ["flag off pay --user ana", "flag on pay --user ana"],
+        ["segment remove beta ana", "segment add beta ana"],
+    ])
+    func aLaterStartNamesTheScheduledEndOfAColleague(commands: [String]) throws {
+        try self.admin.addMember("bob").run("\(commands[0]) --at 1h --reason contract")
+        try self.admin.run("\(commands[0]) --at 2h")
+        let warnings = try self.warnings("\(commands[1]) --at 3h")
+        #expect(warnings.contains("bob") && warnings.contains("contract"))
+        try self.admin.run("\(commands[0]) --at 4h")
+        #expect(try !self.warnings("\(commands[1]) --at 5h").contains("contract"))
+    }
+
+    @Test func aCompanyIsNotNamedBehindItsSegment() throws {
+        try self.admin.run("segment add trial c1 c2 --attribute company")
+        try self.admin.run("flag off pay --segment trial")
+        #expect(try self.admin.refusal("flag on pay --company c1").contains("segment remove trial"))
+        try self.admin.run("segment remove trial c1")
+        try self.admin.run("flag on pay --company c1")
+        #expect(try self.gets("--user u --company c1"))
+    }
+
+    @Test func aWindowThatEndsEarlyLeavesTheLaterSchedules() throws {
+        for (verb, hour) in [("off", 1), ("on", 2), ("off", 4), ("on", 5)] {
+            try self.admin.run("flag \(verb) pay --at \(hour)h")
+        }
+        try self.admin.run("flag on pay --user eva --at 3h")
+        #expect(try !self.gets("--user ana", after: 1))
+        #expect(try !self.warnings("flag on pay").contains("stops"))
+        #expect(try self.gets("--user eva", after: 2) && !self.gets("--user ana", after: 1))
+        #expect(try self.gets("--user ana", after: 1))
+    }
+
+    @Test func theEndOfAnIncidentNamesTheWindowThatHasLostItsEnd() throws {
+        try self.admin.run("flag off pay --at 1h")
+        try self.admin.run("flag on pay --at 2h")
+        try self.admin.run("flag off pay")
+        #expect(try self.warnings("flag on pay").contains("no schedule turns it on again"))
+    }
+
+    @Test func aSecondBlockOutlastsTheEndOfAPlannedOne() throws {
+        try self.admin.run("segment add block ana --at 1h")
+        try self.admin.run("segment remove block ana --at 2h")
+        try self.admin.addMember("bob").run("segment add block ana")
+        #expect(try !self.gets("--user ana", after: 2))
+    }
+
+    @Test func oneCompanyIsKeptOutOfAScheduledEnd() throws {
+        try self.admin.run("flag on pay --company c1,c2")
+        let at = try self.admin.run("flag off pay --company c1,c2 --at 1h")["at"].string
+        #expect(try self.warnings("flag on pay --company c1").contains("(--at \(at))"))
+        try self.admin.run("flag on pay --company c1 --at \(at)")
+        #expect(
+            try self.gets("--user u --company c1", after: 1) && !self.gets("--user u --company c2")
+        )
+    }
 }

@@ -51,7 +51,11 @@ extension ChangeSet {
         let on: Phrase =
             self.intent?.removesException == true ? .stillEndsException : .stillTurnsOnFor
         let sentence: Phrase = self.intent?.isOn == true ? on : .stillTurnsOffFor
-        return sentence(self.name(show: show), flag, whom, Phrase.cancelCommand(self.id))
+        let reminder = sentence(self.name(show: show), flag, whom, Phrase.cancelCommand(self.id))
+        guard let at = self.at, let lists = self.intent?.lists,
+            lists.reduce(0, { $0 + $1.ids.count }) > conditions.count
+        else { return reminder }
+        return .hasOtherIDs(reminder, at.rfc3339)
     }
 }
 
@@ -59,6 +63,12 @@ extension Phrase {
     fileprivate static let stillTurnsOnFor = Phrase(
         en: "flag {1} will still be turned on for {2} by {0}; to stop it: {3}",
         es: "{0}, aún encenderá el flag {1} para {2}; para detenerlo: {3}"
+    )
+    fileprivate static let hasOtherIDs = Phrase(
+        en:
+            "{0}; it has other IDs too: to keep those, schedule your change for the same time instead (--at {1})",
+        es:
+            "{0}; también tiene otros ID: para conservarlos, mejor programa tu cambio para la misma hora (--at {1})"
     )
     fileprivate static let stillEndsException = Phrase(
         en: "the exception of flag {1} for {2} will still be ended by {0}; to stop it: {3}",

@@ -178,6 +178,11 @@ extension FlagStore {
                 guard set.at != nil, set.source.isEmpty || source != ChangeSet.listSource else {
                     return nil
                 }
+                if set.intent?.isForEverybody == true, let flag = claims.flag(turnedOnBy: own),
+                    !self.hasResumption(after: set, of: flag)
+                {
+                    return .staysOffAfter(name, flag.phrase, Phrase.cancelCommand(id))
+                }
                 // Whoever takes a change back should know of every schedule of its flags.
                 let object =
                     source == ChangeSet.undoSource
@@ -201,6 +206,15 @@ extension FlagStore {
                 && Set(stored.parts.map(\.command)).isSubset(of: change.parts.map(\.command))
             let warning = Phrase.onlyOneIsApplied(name, conflict.object)
             return isRepeated ? nil : conflict.namingCause(in: warning)
+        }
+    }
+
+    /// Whether a later schedule turns on the flag that a set turns off.
+    private func hasResumption(after set: ChangeSet, of flag: ChangedObject) -> Bool {
+        let all = self.claims(of: set.organization) ?? [:]
+        return self.changeSets(changing: flag, of: set.organization).contains { later in
+            set.runsBefore(later) && later.intent == nil
+                && all[later.id].flatMap { all[set.id]?.flag(turnedOnBy: $0) } != nil
         }
     }
 
@@ -368,6 +382,12 @@ extension Phrase {
     fileprivate static let editsAbandonedList = Phrase(
         en: "{0} edits {1}, which flag {2} no longer names: it will not change that flag",
         es: "{0}, edita {1}, que el flag {2} ya no nombra: no cambiará ese flag"
+    )
+    fileprivate static let staysOffAfter = Phrase(
+        en:
+            "{1} will still be changed by {0}: it goes off then, and no schedule turns it on again; to stop it: {2}",
+        es:
+            "{0}, todavía cambiará {1}: lo apaga, y ningún cambio programado lo vuelve a encender; para detenerlo: {2}"
     )
     fileprivate static let unblocks = Phrase(en: "this unblocks {0}", es: "esto desbloquea {0}")
     fileprivate static let nextStepOf = Phrase(

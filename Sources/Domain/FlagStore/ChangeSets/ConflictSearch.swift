@@ -49,7 +49,14 @@ struct ConflictSearch {
         let claims = self.merges ? stated.joined : stated
         var stored = original
         if self.block != nil {
-            guard let rest = self.block?.overruling(stored, claims, in: self.store) else {
+            guard
+                let rest = self.block?.overruling(
+                    stored,
+                    claims,
+                    in: self.store,
+                    &self.merge.budget
+                )
+            else {
                 return self.block?.conflict
             }
             stored = rest
@@ -60,7 +67,10 @@ struct ConflictSearch {
             stored = rest
         }
         if let conflict = self.conflict(of: &stored, claims) { return conflict }
-        if isStopped, self.stop?.isEnded(by: stored, claims, &self.merge.budget) == true {
+        if isStopped,
+            self.stop?.isEnded(by: stored, claims, &self.merge.budget) == true
+                || self.stop?.isLeft(by: stored, claims, in: self.store, &self.merge.budget) == true
+        {
             return self.stop?.conflict
         }
         if stored != original { self.merged.append(stored) }

@@ -62,6 +62,16 @@ struct FlagEdit: Sendable {
             && (parts.editedFields == [.enabled] || self.before.targeting == self.after.targeting)
     }
 
+    /// Whether it only ends a pause, and a schedule would do the same or only name users: that one then has its own pause to end.
+    func onlyResumes(_ parts: [ChangePart], of set: ChangeSet) -> Bool {
+        let state: FieldSet<Flag.Field> = [.enabled, .status]
+        guard set.at != nil, set.isSwitch, self.after.isServing,
+            [.active, .paused].contains(self.before.status),
+            self.after.definition.changes(since: self.before.definition).isSubset(of: state)
+        else { return false }
+        return set.intent != nil || parts.editedFields?.isSubset(of: state) == true
+    }
+
     /// Whether a schedule needs no merge with it, because planning it again gives the right result.
     ///
     /// - Parameter isNoDecision: as in `takeStops`.

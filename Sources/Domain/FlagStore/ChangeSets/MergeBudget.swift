@@ -43,6 +43,11 @@ struct MergeBudget: Sendable {
     /// For a patch that is applied to a list with some IDs.
     mutating func spend(searching count: Int) -> Bool { self.spend(count / 8, fixed: 1) }
 
+    /// For a set whose IDs are only looked up, before they are read.
+    mutating func spend(reading set: ChangeSet) -> Bool {
+        self.spend(Int(set.bytes / 640), fixed: 1)
+    }
+
     /// For a set whose parts are all stored again.
     mutating func spend(on set: ChangeSet) -> Bool { self.spend(set.count + Int(set.bytes / 256)) }
 

@@ -43,7 +43,8 @@ struct NewStop {
         self.conflict.fields = [(intent.isForEverybody ? Flag.Field.enabled : .targets).rawValue]
         guard origin.isScheduled, let set else { return }
         let keys = Set(self.repeated.map(\.key))
-        guard intent.isForEverybody ? !self.before.enabled : !keys.isEmpty else { return nil }
+        guard intent.isForEverybody ? !self.before.enabled : !keys.isEmpty || !self.segments.isEmpty
+        else { return nil }
         for (level, ids) in intent.lists {
             let kept = ids.filter { keys.contains([Clause](listing: $0, of: level.attribute).key) }
             if level == .user { self.intent.users = kept } else { self.intent.companies = kept }
@@ -54,6 +55,30 @@ struct NewStop {
                 ? own.isForEverybody : own.conditions.contains { keys.contains($0.key) }
         }
         self.schedules = [set] + (earlier.max { $0.revision < $1.revision }.map { [$0] } ?? [])
+    }
+
+    /// The segments of its exception.
+    private var segments: [String] { self.intent.exception?.clauses.segmentKeys ?? [] }
+
+    /// Whether waiting files or a promotion would take members out of one of its segments, and so give them the flag.
+    func isLeft(
+        by stored: StoredChangeSet,
+        _ claims: Claims,
+        in store: FlagStore,
+        _ budget: inout MergeBudget
+    ) -> Bool {
+        let name = self.object.environment
+        let keys = self.segments.filter {
+            claims.objects[ChangedObject(.segment, $0, in: name)] != nil
+        }
+        guard stored.set.isCopy, !keys.isEmpty else { return false }
+        guard budget.spend(on: self.after) else { return true }
+        let place = EnvironmentID(organization: stored.set.organization, environment: name)
+        let index = store.segments(of: place, after: stored)
+        let old = SegmentReach(of: self.after, in: index.base)
+        let new = SegmentReach(of: self.result(of: stored), in: index)
+        return keys.contains { !new.members(leaving: $0, since: old).isEmpty }
+            || !budget.spend(searching: index.readCount)
     }
 
     /// Whether the author of a waiting set could know it, and so ends it on purpose.

@@ -20,6 +20,8 @@ struct RepeatedBlock {
             store.isBlocklist(patch.key, in: patch.environment)
             ? (IDSet(patch.added), IDSet([]), IDSet([]))
             : (IDSet([]), IDSet(patch.removed), IDSet(patch.excluded))
+        guard ![self.kept.included, self.kept.absent, self.kept.excluded].allSatisfy(\.isEmpty)
+        else { return nil }
         self.conflict = ChangeConflict(of: self.object, by: set, in: store)
     }
 
@@ -27,11 +29,13 @@ struct RepeatedBlock {
     mutating func overruling(
         _ stored: StoredChangeSet,
         _ claims: Claims,
-        in store: FlagStore
+        in store: FlagStore,
+        _ budget: inout MergeBudget
     ) -> StoredChangeSet? {
-        guard claims.objects[self.object] != nil,
-            let patch = store.patch(of: self.object, in: stored)
-        else { return stored }
+        guard claims.objects[self.object] != nil else { return stored }
+        self.conflict.isBeyondMergeLimit = !budget.spend(reading: stored.set)
+        guard !self.conflict.isBeyondMergeLimit else { return nil }
+        guard let patch = store.patch(of: self.object, in: stored) else { return stored }
         let ids =
             patch.removed.filter(self.kept.included.contains)
             + patch.added.filter(self.kept.absent.contains)

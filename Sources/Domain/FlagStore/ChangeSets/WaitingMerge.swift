@@ -135,7 +135,9 @@ struct WaitingMerge: Sendable {
                 return parts
             }
         }
-        if !found.isEmpty, self.edit(by: changes)?.keepsStop(parts, of: set) == true {
+        if !found.isEmpty, let edit = self.edit(by: changes),
+            edit.keepsStop(parts, of: set) || edit.onlyResumes(parts, of: set)
+        {
             return parts
         }
         let rows = changes.compactMap(\.row)

@@ -35,7 +35,7 @@ package struct SegmentBypass: Hashable {
     /// Those, and the others in its role that change.
     private let successors: Set<String>
     /// The IDs that the flag newly names itself, if the segment gave it.
-    private var named: Set<Value> = []
+    package private(set) var named: Set<Value> = []
     /// Those of its exclusions that the flag lacks, if that has taken over one of its rules.
     private var lostExclusions: Set<Value> = []
     /// Whether the flag is for everybody, and so needs no list.

@@ -10,6 +10,8 @@ package struct SegmentReach {
         package fileprivate(set) var ids: Set<Value> = []
         /// Whether a rule that names no such IDs is new or has come ahead, or a list has a new group of users, such as a company.
         package fileprivate(set) var hasNewRule = false
+        /// Whether it has that effect because the segment's own rule has a further limit.
+        package fileprivate(set) var isNarrower = false
         /// Whether such a rule was ahead already and has other users, or lists have more single users.
         package fileprivate(set) var hasMoreUsers = false
 
@@ -25,12 +27,26 @@ package struct SegmentReach {
     let flag: Flag
     /// For each of `stopping`, the rules before its first that give the flag to somebody.
     private var ahead: [String: [Rule]] = [:]
+    /// For those that it names itself, the other clauses of each rule that does so.
+    private var limits: [String: [[Clause]]] = [:]
 
     package init(of flag: Flag, in segments: SegmentIndex) {
         (self.flag, self.segments) = (flag, segments)
         var givers: [Rule] = []
         for rule in flag.targeting.rules {
             let isOff = flag.share(of: rule.serve) == .none
+            // Behind an exception for its whole segment, a rule gives the flag to nobody.
+            let isHidden = { [limits = self.limits] (clause: Clause) in
+                clause.comparison == .segment && !clause.isNegated
+                    && clause.texts.allSatisfy { limits[$0]?.contains([]) == true }
+            }
+            guard isOff || !rule.clauses.contains(where: isHidden) else { continue }
+            for clause in rule.clauses
+            where isOff && clause.comparison == .segment && !clause.isNegated {
+                for key in clause.texts {
+                    self.limits[key, default: []].append(rule.clauses.filter { $0 != clause })
+                }
+            }
             var open = [(rule.clauses, isOff)]
             while let (clauses, isOff) = open.popLast() {
                 for clause in clauses where clause.comparison == .segment {
@@ -50,7 +66,7 @@ package struct SegmentReach {
     package func ids(passing key: String, among ids: Set<Value>) -> Set<Value> {
         guard !ids.isEmpty, let field = self.segments[key]?.field else { return [] }
         let lists = (self.ahead[key] ?? []).filter { $0.clauses.count == 1 }
-            .compactMap { self.lists(limiting: $0, to: field) }
+            .compactMap { self.lists(limiting: $0.clauses, to: field) }
         return (lists.joined() + [self.testers(of: field)]).reduce(into: []) {
             $0.formUnion($1.count < ids.count ? ids.intersection($1) : $1.intersection(ids))
         }
@@ -88,20 +104,52 @@ package struct SegmentReach {
             .subtracting(members(self.stopping))
     }
 
-    /// The IDs that have left one of `stopping` since an earlier version, for a place that gives them the flag.
-    package func ids(movedOutOf key: String, since before: SegmentReach) -> Set<Value> {
+    /// The members who have left a segment since an earlier version, and can get the flag without it; null stands for those of a rule.
+    package func members(leaving key: String, since before: SegmentReach) -> Set<Value> {
         guard self.segments.isChanged(key), let field = self.segments[key]?.field else { return [] }
-        let left = before.segments.ids(of: key).subtracting(self.segments.ids(of: key))
-        let given = [before, self].map {
-            $0.ids(givenBesides: key, among: left).union($0.values(of: field).intersection(left))
+        let (old, new) = (before.segments, self.segments)
+        let rules = [old, new].map { $0[key]?.joined(with: []).rules ?? [] }
+        var left = old.ids(of: key).subtracting(new.ids(of: key))
+        left.formUnion(
+            new.entries(.excluded, of: key).filter {
+                !rules[0].isEmpty || old.ids(of: key).contains($0)
+            }
+        )
+        left = left.filter { id in
+            !old.entries(.excluded, of: key).contains(id)
+                && !self.stopping.contains { new[$0]?.field == field && new.lists(id, in: $0) }
         }
-        return given[1].subtracting(given[0]).subtracting(self.ids(exceptedFrom: key, among: left))
+        left.subtract(self.ids(exceptedFrom: key, among: left))
+        left.subtract(before.ids(passing: key, among: left))
+        let losesRule = rules[0].contains { rule in !rules[1].contains(where: rule.implies) }
+        guard losesRule || !left.isEmpty else { return [] }
+        let groups = FlagGroups(self.flag)
+        let conditions =
+            (groups.groups.filter { $0.share > .none }.map(\.condition)
+            + groups.ownRules.filter { self.flag.share(of: $0.serve) > .none }.map(\.clauses))
+            .filter {
+                !$0.contains { $0.comparison == .segment && !$0.isNegated && $0.texts == [key] }
+            }
+        let isOpen =
+            conditions.contains { self.lists(limiting: $0, to: field) == nil }
+            || self.testers.contains { ![field, Flag.targetingKeyName].contains($0[0]) }
+        if !isOpen {
+            left = self.ids(givenBesides: key, among: left).union(
+                self.values(of: field).intersection(left)
+            )
+        }
+        return losesRule && (isOpen || !conditions.isEmpty) ? left.union([.null]) : left
     }
 
     /// The users who are ahead of one of `stopping`, and were not ahead of a segment of an earlier version.
     func lead(over stop: String, replacing key: String, of before: SegmentReach) -> Lead {
         guard let field = before.segments[key]?.field, self.segments[stop]?.field == field else {
             return Lead(hasNewRule: true)
+        }
+        if let limits = self.limits[stop], let old = before.limits[key],
+            !old.allSatisfy({ limits.contains(where: ($0 + before.flag.audience.clauses).implies) })
+        {
+            return Lead(hasNewRule: true, isNarrower: true)
         }
         let known = before.ahead[key] ?? []
         var lead = Lead()
@@ -111,7 +159,7 @@ package struct SegmentReach {
                 for name in named.flatMap(\.texts) where self.segments[name]?.field == field {
                     lead.ids.formUnion(self.segments.ids(joining: name))
                 }
-            } else if let lists = self.lists(limiting: rule, to: field) {
+            } else if let lists = self.lists(limiting: rule.clauses, to: field) {
                 for list in lists { lead.ids.formUnion(list) }
             } else if rule.movedList != nil || known.contains(where: { $0.id == rule.id }) {
                 lead.hasMoreUsers = true
@@ -172,8 +220,8 @@ package struct SegmentReach {
     }
 
     /// Lists of IDs that have all users of a rule; `nil` if it names none.
-    private func lists(limiting rule: Rule, to field: String) -> [Set<Value>]? {
-        rule.clauses.lazy.compactMap { clause -> [Set<Value>]? in
+    private func lists(limiting condition: [Clause], to field: String) -> [Set<Value>]? {
+        condition.lazy.compactMap { clause -> [Set<Value>]? in
             if clause.listedField == field { return [Set(clause.values)] }
             guard clause.comparison == .segment, !clause.isNegated,
                 clause.texts.allSatisfy({ self.segments.isList($0, of: field) })

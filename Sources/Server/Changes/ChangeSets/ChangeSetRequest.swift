@@ -53,12 +53,19 @@ extension ChangeSetRequest {
         if let subject {
             try context.store.checkBasis(self.terms.basedOn, of: subject, in: self.organization)
         }
-        return try ChangePlan(
+        let plan = try ChangePlan(
             draft,
             of: self.organization,
             self.terms(in: context.store),
             in: context
         )
+        guard self.terms.isProposal, self.terms.at.isEmpty, plan.writes.isEmpty, self.subject != nil
+        else { return plan }
+        // An "off" that changes nothing needs no approval, and still decides.
+        var immediate = self
+        immediate.terms.isProposal = false
+        let decision = try? immediate.plan(in: context)
+        return decision.flatMap { $0.writes.isEmpty && $0.hasWork ? $0 : nil } ?? plan
     }
 
     /// The changes; a request that repeats the caller's last schedule does not build on that.

@@ -95,6 +95,9 @@ extension EditSegmentRequest: ChangeSetRequest {
         if isBlocklist, self.adds {
             draft.warnings += context.store.warnings(aboutKnownAmong: ids, besides: made)
         }
+        if isBlocklist != self.adds, !self.excludes {
+            draft.warnings += try present.warnings(aboutEndingSchedulesBy: made, self.terms)
+        }
         draft.reminders = try self.reminders(
             about: seen,
             besides: made,
@@ -163,9 +166,13 @@ extension EditSegmentRequest: ChangeSetRequest {
         let proposed = present.waitingSets(of: self.organization, after: nil).proposals
             .filter { $0.parts.first?.object == list }.compactMap { SegmentPatch($0.parts) }
         let leaving = IDSet(made.added + proposed.flatMap(\.removed))
+        // A block that has its start already is ended; a second one is another decision.
+        let blocked = IDSet(
+            present.store.isBlocklist(self.key, in: made.environment) ? made.removed : []
+        )
         patch.awaited =
             patch.added.filter { members.contains($0) && leaving.contains($0) }
-            + patch.removed.filter { !members.contains($0) }
+            + patch.removed.filter { !members.contains($0) && !blocked.contains($0) }
         return patch
     }
 

@@ -87,7 +87,9 @@ struct LaterChanges {
             base: base,
             addsGroups: self.change.source == ChangeSet.switchSource
         )
-        try self.change.checkUnchanged(merge.conflicts.inOrder.map(\.rawValue))
+        if !merge.hasBothEdits || !self.hasEditedRule(behindExceptionOf: base, since: mine) {
+            try self.change.checkUnchanged(merge.conflicts.inOrder.map(\.rawValue))
+        }
         try self.checkShares(of: self.present.with(merge.merged), undoing: self.present.with(mine))
         let (result, owner) = (self.present.with(merge.merged), self.environment.organization)
         if self.isChanged,
@@ -103,6 +105,19 @@ struct LaterChanges {
             )
         }
         return try self.withoutEndedCopies(result, since: base).definition
+    }
+
+    /// Whether the change has put an exception ahead of a named rule for the same users, and somebody has edited that rule since.
+    private func hasEditedRule(
+        behindExceptionOf later: FlagDefinition,
+        since earlier: FlagDefinition
+    ) -> Bool {
+        let shares = [earlier, later].map { FlagShares(self.present.with($0)) }
+        return later.targeting.rules.contains {
+            $0.isNamed && !self.present.targeting.rules.contains($0)
+                && earlier.targeting.rules.contains($0)
+                && shares[1].excepts($0.clauses) && !shares[0].excepts($0.clauses)
+        }
     }
 
     /// A result without the overrides by which later changes have repeated a target that it ends.

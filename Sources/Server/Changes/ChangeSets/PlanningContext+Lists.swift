@@ -63,6 +63,35 @@ extension PlanningContext {
         return .outlastReplacement(stored.set.id, ids.shortList { TextRules.abridged($0) })
     }
 
+    /// Names the last schedule of a colleague that keeps a flag from some IDs, if a patch for a later time ends that.
+    func warnings(
+        aboutEndingSchedulesBy patch: SegmentPatch,
+        _ terms: ChangeTerms
+    ) throws(Status) -> [Phrase] {
+        var open = patch
+        for stored in try self.schedules(before: terms, of: patch.environment.organization)
+            .reversed()
+        {
+            guard let other = SegmentPatch(stored.parts), other.environment == patch.environment,
+                other.key == patch.key
+            else { continue }
+            let (set, ids) = (stored.set, open.ids(opposing: other))
+            guard ids.isEmpty || set.author == self.caller.actor else {
+                let warning = Phrase.endsEditOf(
+                    ids.shortList { TextRules.abridged($0) },
+                    set.author,
+                    set.id
+                )
+                return [
+                    set.reason.isEmpty
+                        ? warning : .withItsReason(warning, TextRules.abridged(set.reason))
+                ]
+            }
+            open = open.without(IDSet(other.ids.lacking(in: ids)))
+        }
+        return []
+    }
+
     /// Whether the caller has confirmed some IDs since the last change of their segment, made or waiting.
     func hasConfirmed(_ ids: [String], of key: String, in place: EnvironmentID) -> Bool {
         let lookup = { self.store.segment(place, $0) }

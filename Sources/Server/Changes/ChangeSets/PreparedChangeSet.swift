@@ -109,7 +109,7 @@ package struct PreparedChangeSet: Sendable {
             sequence: self.onlyConfirms ? 0 : self.terms.sequence,
             command: .tenancy(TenancyCommand(kind: .submitChanges(submission))),
             reason: self.terms.reason,
-            isProposal: self.terms.isProposal
+            isProposal: self.terms.isProposal && !self.onlyConfirms
         )
     }
 

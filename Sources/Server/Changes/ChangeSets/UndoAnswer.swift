@@ -53,10 +53,15 @@ extension UndoRequest: ChangeSetRequest {
         for change in changes.reversed() { try undoing.add(change) }
         try self.checkEnvironments(of: changes, id: asked)
         var draft = ChangeDraft(try undoing.writes(), source: Self.source)
+        try undoing.checkLaterBlocks(
+            passedBy: draft.writes,
+            since: changes.map(\.revisions.upperBound).max() ?? id
+        )
         draft.warnings = undoing.warnings
         draft.undoes = id
         draft.repeatsOneObject = changes.count == 1
-        if changes.count == 1, let (place, flag, wanted) = undoing.reverted,
+        if changes.count == 1, let (place, flags) = undoing.reverted.first,
+            let wanted = flags.values.first, let flag = context.store.flag(place, wanted.key)?.flag,
             let view = context.store.view(of: place)
         {
             let wording = SwitchWording(flag, in: place, FlagSource(view, at: context.now), context)

@@ -63,12 +63,6 @@ extension Undoing {
             change,
             in: environment
         )
-        try self.checkLaterBlocks(
-            of: present,
-            passedBy: present.with(wanted),
-            change,
-            in: environment
-        )
         try self.checkRepeatedStops(of: present, lackingIn: wanted, change, in: environment)
         if present.isArchived {
             if !later.isArchived, wanted == current { return }
@@ -90,39 +84,12 @@ extension Undoing {
         }
         var result = present
         result.definition = wanted
-        self.reverted = (environment, present, result)
+        self.reverted[environment, default: [:]][present.key] = result
         self.stages[.updateFlags, default: []] += try wanted.writes(
             from: current,
             at: present.revision,
             in: environment
         )
-    }
-
-    /// Refuses to name an ID ahead of a segment in which somebody has blocked or excluded it since.
-    private func checkLaterBlocks(
-        of present: Flag,
-        passedBy wanted: Flag,
-        _ change: PastChange,
-        in environment: EnvironmentID
-    ) throws(Status) {
-        let (store, last) = (self.context.store, change.revisions.upperBound)
-        let index = SegmentIndex { store.segment(environment, $0) }
-        for bypass in SegmentBypass.all(
-            from: SegmentReach(of: present, in: index),
-            to: SegmentReach(of: wanted, in: index)
-        )
-        where !bypass.isDropped && bypass.lead?.hasNewRule != true {
-            let edit: SegmentBypass.Edit = bypass.isStop ? .added : .excluded
-            var search = SegmentStopSearch(
-                in: ChangedObject(.segment, bypass.key, in: environment.environment)
-            ) {
-                $0.revision > last && $0.source != UndoRequest.source
-            }
-            search.add(edit, of: bypass.entries(edit, in: index))
-            try search.read(self.ledger, of: self.organization, at: store.applied)
-            guard let ids = Set(search.found[edit]?.entries ?? []).names else { continue }
-            throw change.refusal(.undoPassesBlock, ids, bypass.key)
-        }
     }
 
     /// Refuses to end an "off" that somebody has asked for again, which no row of the history shows.

@@ -28,8 +28,8 @@ struct Undoing {
     let organization: String
     var stages: [Stage: [WriteRequest]] = [:]
     var warnings: [Phrase] = []
-    /// The last flag that gets earlier values, as it is and as it will be.
-    var reverted: (place: EnvironmentID, flag: Flag, wanted: Flag)?
+    /// The flags that get earlier values, as they will be.
+    var reverted: [EnvironmentID: [FlagKey: Flag]] = [:]
     /// Those of the organization, once an object has needed them.
     var records: SourceRecords?
 

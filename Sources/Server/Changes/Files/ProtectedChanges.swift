@@ -215,7 +215,11 @@ struct ProtectedChanges: Sendable {
         let needed = Self.neededSegments(by: searches, segments).map {
             ($0, DriftCause.turnedOff($1))
         }
-        for (segment, cause) in self.scheduledSegments + needed {
+        let stops = self.scheduledStops
+        let scheduled = stops.map {
+            (ChangedObject(.segment, $0.key, in: $0.flag.environment), DriftCause.scheduled($0.set))
+        }
+        for (segment, cause) in scheduled + needed {
             guard let file = searches[segment]?.wanted, file[ObjectFields.existence] == nil
             else { continue }
             causes[segment] = [ObjectFields.existence: cause]
@@ -231,6 +235,7 @@ struct ProtectedChanges: Sendable {
             lists: self.bypasses.lists.edits,
             scheduled: searches.compactMapValues(\.scheduled),
             awaited: self.awaited,
+            laterStops: Dictionary(grouping: stops, by: \.flag).mapValues { $0.map(\.key) },
             doubts: searches.compactMapValues(\.doubt),
             earlyAccess: Set(searches.filter(\.value.hasEarlyAccess).keys)
         )
@@ -264,13 +269,10 @@ struct ProtectedChanges: Sendable {
     }
 
     /// The segments for which schedules will turn flags off.
-    private var scheduledSegments: [(ChangedObject, DriftCause)] {
+    private var scheduledStops: [(flag: ChangedObject, key: String, set: Revision)] {
         self.context.store.schedules(of: self.owner).flatMap { stored in
-            (stored.set.intent?.exception?.clauses.segmentKeys ?? []).map {
-                (
-                    ChangedObject(.segment, $0, in: stored.set.environments[0]),
-                    .scheduled(stored.set.id)
-                )
+            (stored.set.intent?.exception?.clauses.segmentKeys ?? []).compactMap { key in
+                stored.parts.first.map { ($0.object, key, stored.set.id) }
             }
         }
     }

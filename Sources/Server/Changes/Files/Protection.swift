@@ -30,6 +30,8 @@ struct Protection: Sendable {
     /// The schedules of each flag's lists.
     private var scheduled: [ChangedObject: ScheduledElements]
     private(set) var awaited: AwaitedIDs
+    /// For each flag, the segments for which schedules will turn it off.
+    private let laterStops: [ChangedObject: [String]]
 
     init(
         _ causes: DriftCauses = [:],
@@ -39,12 +41,13 @@ struct Protection: Sendable {
         lists: [ChangedObject: [ScheduledIDs]] = [:],
         scheduled: [ChangedObject: ScheduledElements] = [:],
         awaited: AwaitedIDs = AwaitedIDs(),
+        laterStops: [ChangedObject: [String]] = [:],
         doubts: [ChangedObject: Doubt] = [:],
         earlyAccess: Set<ChangedObject> = []
     ) {
         (self.awaited, self.doubts, self.earlyAccess) = (awaited, doubts, earlyAccess)
         (self.passed, self.lists) = (passed.filter { !$0.found.isEmpty }, lists)
-        (self.causes, self.scheduled) = (causes, scheduled)
+        (self.causes, self.scheduled, self.laterStops) = (causes, scheduled, laterStops)
         // An object that is left out has no other drift.
         self.stops = stops.filter {
             !$1.found.isEmpty && causes[$0]?[ObjectFields.existence] == nil
@@ -136,6 +139,7 @@ struct Protection: Sendable {
     ) -> FileFailure? {
         let searches = self.segments.values + self.passed
         let stopped = self.stops.mapValues { $0.segments.map(\.key) }.filter { !$1.isEmpty }
+            .merging(self.laterStops, uniquingKeysWith: +)
         guard !searches.isEmpty || !self.lists.isEmpty || !stopped.isEmpty else { return nil }
         return BypassedStops(by: changes(), of: organization, stopped: stopped, in: store)
             .failure(for: searches, scheduled: self.lists)

@@ -93,14 +93,13 @@ struct ScheduledGains {
                     values.filter { written.gains($0, in: place, since: before) }
                 }
             )
-            guard !early.isEmpty else { continue }
-            let (id, whom) = (
-                stored.set.id, early.subtracting([.null]).names ?? "the users of a rule"
-            )
+            let lost = written.ids(endedEarlyOf: scheduled, since: before)
+            guard let whom = early.members ?? lost.names else { continue }
+            let (id, state) = (stored.set.id, early.isEmpty ? "off" : "on")
             return .conflict(
-                "nothing was changed: with these files, flag \(key) in \(self.place) would be on for \(whom) now, and not with change set \(id)",
+                "nothing was changed: with these files, flag \(key) in \(self.place) would be \(state) for \(whom) now, and not with change set \(id)",
                 next: "to keep that time, apply them with --at \(stored.set.at?.rfc3339 ?? ""); "
-                    + "to launch now, run that change set first: bandera schedule move \(id) --at now"
+                    + "to change it now, run that change set first: bandera schedule move \(id) --at now"
             )
         }
         return nil

@@ -21,7 +21,7 @@ extension ChangePlan {
         }
     }
 
-    /// Warns of the IDs that leave the audience of a flag or join a rule or a target that is off, and keep the flag by name.
+    /// Warns of the IDs that leave the audience or a rule of a flag, or join a rule or a target that is off, and keep the flag by name.
     mutating func checkNamedIDs(leaving store: FlagStore) {
         guard self.source != ChangeSet.switchSource else { return }
         for case .flag(let row) in self.effects {
@@ -31,7 +31,8 @@ extension ChangePlan {
                     || before.targeting.targets != row.after.targeting.targets,
                 let flag = store.flag(row.environment, row.after.key)?.flag, flag.isServing
             else { continue }
-            let (rows, known) = (FlagRanking(flag).rows, FlagRanking(before).rows.filter(\.isStop))
+            let (rows, old) = (FlagRanking(flag).rows, FlagRanking(before).rows)
+            let known = old.filter(\.isStop)
             let named = { (field: String, end: Int) in
                 rows[..<end].filter { $0.list?.field == field && $0.share > .none }.flatMap(\.ids)
             }
@@ -53,6 +54,22 @@ extension ChangePlan {
                         named(field, rows.endIndex) + own.flatMap(\.condition[0].texts)
                     )
                 )
+            }
+            let earlier = old.filter { $0.share > .none }
+            let rules = Set(flag.targeting.rules)
+            for rule in earlier
+            where rule.list == nil && rule.own.map({ rules.contains($0.rule) }) == false {
+                for (field, listed) in rule.listed {
+                    let kept = rows.filter { $0.list == nil && $0.share > .none }.flatMap {
+                        $0.listed[field] ?? []
+                    }
+                    let pinned = earlier.filter { $0.list?.field == field }.flatMap(\.ids)
+                    ids.formUnion(
+                        listed.subtracting(kept).intersection(pinned).intersection(
+                            named(field, rows.endIndex)
+                        )
+                    )
+                }
             }
             for (index, rule) in rows.enumerated() where rule.isStop {
                 guard let field = rule.field,
@@ -92,10 +109,13 @@ extension ChangePlan {
                 flag.enabled && !before.enabled || flag.targeting != before.targeting
             else { continue }
             lazy var shares = (old: FlagShares(before), new: FlagShares(flag))
-            let ended = self.before.lastStops(of: before, in: row.environment).first { set in
+            let object = ChangedObject(.flag, before.key.rawValue, in: row.environment.environment)
+            let scheduled = self.outlook.stops(of: object)
+            let ended = (scheduled + self.before.lastStops(of: before, in: row.environment)).first {
+                set in
                 guard set.author != actor, let intent = set.intent else { return false }
                 return intent.isForEverybody
-                    ? flag.enabled
+                    ? flag.enabled && !before.enabled
                     : intent.conditions.contains {
                         shares.old.excepts($0) && shares.new.ends($0, of: shares.old)
                     }
@@ -141,5 +161,29 @@ extension ChangePlan {
         let missed = flag.definition.changes(since: wanted).inOrder.map(\.rawValue)
         guard !missed.isEmpty else { return }
         self.warn([.notRestored(key, revision, Phrase.fieldNames(missed.joined(separator: ", ")))])
+    }
+}
+
+extension Outlook {
+    /// Its schedules that turn a flag off, and that no later one ends; the last comes first.
+    fileprivate func stops(of flag: ChangedObject) -> [ChangeSet] {
+        var stops: [ChangeSet] = []
+        for (set, object) in self.sets where object == flag {
+            guard let intent = set.intent else {
+                if set.source == ChangeSet.switchSource { stops = [] }
+                continue
+            }
+            guard intent.isOn else {
+                stops.insert(set, at: 0)
+                continue
+            }
+            let (users, companies) = (Set(intent.users), Set(intent.companies))
+            for (index, stop) in stops.enumerated().reversed()
+            where stop.intent?.lists.isEmpty == false {
+                stops[index].intent = stop.intent?.without(users: users, companies: companies)
+                if stops[index].intent?.count == 0 { stops.remove(at: index) }
+            }
+        }
+        return stops
     }
 }

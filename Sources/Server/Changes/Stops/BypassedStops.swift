@@ -97,8 +97,14 @@ struct BypassedStops {
             segments.compactMap { try? SegmentDefinition(document: $0.after) }
         )
         var known: Set<SegmentBypass> = []
-        for key in Set(flags.keys).union(users).sorted() {
-            guard let flag = store.flag(place, key)?.flag, !flag.targeting.segmentKeys.isEmpty,
+        let stopped = Set(
+            self.stopped.keys.filter { $0.environment == place.environment }.map {
+                FlagKey($0.subject)
+            }
+        )
+        for key in Set(flags.keys).union(users).union(stopped).sorted() {
+            guard let flag = store.flag(place, key)?.flag,
+                !flag.targeting.segmentKeys.isEmpty || stopped.contains(key),
                 let change = flags[key] ?? segments.first, flags[key]?.after != .null
             else { continue }
             let result = flags[key].flatMap { try? FlagDefinition(document: $0.after) }
@@ -109,11 +115,11 @@ struct BypassedStops {
             for stop in self.stopped[ChangedObject(.flag, key.rawValue, in: place.environment)]
                 ?? []
             where self.escape == nil {
-                self.escape = new.ids(movedOutOf: stop, since: old).names.map {
+                self.escape = new.members(leaving: stop, since: old).members.map {
                     .conflict(
-                        "nothing was changed: with these files, flag \(key) in \(place) would be on again for \($0), because they leave segment \(stop), for which somebody has turned it off",
+                        "nothing was changed: with these files, flag \(key) in \(place) could be on for \($0), because they leave segment \(stop), for which somebody has turned it off, or scheduled that",
                         next:
-                            "to keep that, turn the flag off for them first; to end it, take them out of segment \(stop) by hand first"
+                            "to keep that, turn the flag off for them first; to end it, take them out of segment \(stop) by hand first; to leave it to the files, give them the same exception"
                     )
                 }
             }
@@ -208,15 +214,22 @@ extension BypassedStops.Passage {
     }
 
     private func opening(_ edit: SegmentBypass.Edit) -> String {
-        let isBehindRule = edit != .removed && self.bypass.lead?.hasNewRule == true
+        let lead = edit == .removed ? nil : self.bypass.lead
+        let cause =
+            lead?.isNarrower == true
+            ? "a narrower rule for its segment" : "a new rule or company ahead"
         return "nothing was changed: with these files, flag \(self.flag) in \(self.place) "
-            + (isBehindRule ? "has a new rule ahead, and might" : "would")
+            + (lead?.hasNewRule == true ? "has \(cause), and might" : "would")
     }
 
     /// The advice if the files only put users ahead of the segment.
     private func reordering(_ edit: SegmentBypass.Edit) -> String? {
         guard let lead = self.bypass.lead, edit != .removed else { return nil }
+        guard !lead.isNarrower else {
+            return "turn the flag off for it by name, and take it out of the segment"
+        }
         return (lead.hasNewRule ? "put the new rule behind that of" : "name it nowhere ahead of")
             + " segment \(self.bypass.key)"
+            + (lead.hasNewRule ? ", and state a company as such a rule" : "")
     }
 }

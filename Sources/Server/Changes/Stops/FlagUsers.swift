@@ -89,7 +89,23 @@ struct FlagUsers {
             }
     }
 
-    /// All such values since the version of its `segments.base`.
+    /// The IDs that a later version takes out of a list, and that this one lacks in the lists that it has in its place.
+    func ids(endedEarlyOf later: FlagUsers, since before: FlagUsers) -> Set<Value> {
+        guard !self.reach.giving.isSubset(of: before.reach.giving) else { return [] }
+        return Set(
+            before.reach.giving.subtracting(self.reach.giving).flatMap { key -> Set<Value> in
+                guard later.segments.isChanged(key), let field = before.segments[key]?.field else {
+                    return []
+                }
+                return before.segments.ids(of: key).subtracting(later.segments.ids(of: key)).filter
+                {
+                    self.common < .all && !self.has($0, in: Place(field: field, share: .all))
+                }
+            }
+        )
+    }
+
+    /// All values whose users gain the flag since the version of its `segments.base`.
     func gains(since before: FlagUsers) -> [Place: Set<Value>] {
         var found = self.stated.filter { $0.key.share > .none }
             .merging(before.stated.filter { $0.key.share == .none }) { $1 }

@@ -66,8 +66,10 @@ struct ListWarnings {
             return names.prefix(ChangeImpact.flagsMax).flatMap { name -> [Phrase] in
                 guard let reach = self.reach(of: name) else { return [] }
                 if reach.stopping.contains(key) {
-                    return joined.isEmpty
-                        ? [] : self.passes(of: key, by: joined, in: name, reach, isByHand: isByHand)
+                    return (isByHand ? [] : self.leavers(of: key, in: name, reach))
+                        + (joined.isEmpty
+                            ? []
+                            : self.passes(of: key, by: joined, in: name, reach, isByHand: isByHand))
                 }
                 guard reach.giving.contains(key) else { return [] }
                 let stopped = reach.ids(exceptedFrom: key, among: joined).names.map {
@@ -81,6 +83,18 @@ struct ListWarnings {
                 return [stopped, staying].compactMap(\.self)
             }
         }
+    }
+
+    /// The members who leave a segment for which the switch has turned a flag off, and get that flag.
+    private func leavers(of key: String, in name: FlagKey, _ reach: SegmentReach) -> [Phrase] {
+        guard let flag = self.store.flag(self.place, name)?.flag,
+            FlagRanking(flag).rows.contains(where: {
+                $0.isException && $0.own?.rule.clauses.segmentKeys.contains(key) == true
+            })
+        else { return [] }
+        let ids = reach.members(leaving: key, since: SegmentReach(of: flag, in: self.segments.base))
+        return ids.subtracting([.null]).names.map { [.leavesException(name, $0, key)] }
+            ?? (ids.isEmpty ? [] : [.ruleLeavesException(name, key)])
     }
 
     /// The ways in which the new members of a blocklist keep a flag, now or after a waiting switch.
@@ -184,6 +198,7 @@ struct ListWarnings {
     {
         let key = bypass.key
         if let lead = bypass.lead, lead.hasNewRule || lead.ids.isEmpty {
+            guard !lead.isNarrower else { return [.narrowsStop(flag, key)] }
             let isMore = lead.hasNewRule || lead.hasMoreUsers && countingDoubts
             return isMore ? [.moreUsersAhead(flag, key)] : []
         }
@@ -205,4 +220,9 @@ struct ListWarnings {
 extension Set<Value> {
     /// The first IDs in order, and the count if there are more; `nil` for none.
     var names: String? { self.isEmpty ? nil : self.map(\.json).sorted().shortList { $0 } }
+
+    /// The same, where null stands for the users of a rule.
+    var members: String? {
+        self.subtracting([.null]).names ?? (self.isEmpty ? nil : "the users of a rule")
+    }
 }

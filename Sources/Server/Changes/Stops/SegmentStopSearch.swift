@@ -20,7 +20,7 @@ struct SegmentStopSearch: Sendable {
     private var open: [Edit: Set<Value>] = [:]
     /// The last revisions at which people have asked for entries that the segment had already.
     private var asked: [Edit: [Value: Revision]] = [:]
-    /// Those of `found` that stay only for that reason.
+    /// Those of `found` that somebody has asked for again.
     private var repeated: Set<Value> = []
 
     /// `nil` if the other version has all exclusions, and all members of a segment for which a flag is off.
@@ -94,16 +94,14 @@ struct SegmentStopSearch: Sendable {
                 .subtracting(edit.entries(of: without))
             guard !edited.isEmpty else { continue }
             self.open[edit] = edited.count < entries.count ? entries.subtracting(edited) : nil
-            var (staying, revision) = (edited, row.revision)
-            // The first entries of a segment are its definition.
-            if without == .null || !self.mustStay(row) {
-                let later = self.asked[edit, default: [:]].filter {
-                    $1 > row.revision && edited.contains($0)
-                }
-                guard let last = later.values.max() else { continue }
-                (staying, revision) = (Set(later.keys), last)
-                self.repeated.formUnion(staying)
+            let later = self.asked[edit, default: [:]].filter {
+                $1 > row.revision && edited.contains($0)
             }
+            self.repeated.formUnion(later.keys)
+            // The first entries of a segment are its definition.
+            let staying = without == .null || !self.mustStay(row) ? Set(later.keys) : edited
+            guard !staying.isEmpty else { continue }
+            let revision = later.values.max() ?? row.revision
             self.found[edit, default: ([], revision)].entries += edit.entries(of: with)
                 .filter(staying.contains)
         }

@@ -22,7 +22,7 @@ struct StopSearch: Sendable {
     private let mustStay: @Sendable (ObjectRow) -> Bool
     /// The last revisions at which people have asked for stops, which no row shows if the flag had them already.
     private var asked: [FlagStop: Revision] = [:]
-    /// Those of `found` that stay only for that reason.
+    /// Those of `found` that somebody has asked for again.
     private var repeated: Set<FlagStop> = []
     /// The members of the flag before the rows so far.
     private var members: [String: Value]
@@ -119,11 +119,11 @@ struct StopSearch: Sendable {
                 continue
             }
             self.open[stop] = nil
-            if self.mustStay(row), stop.isState ? isChosen : editsLists {
-                self.found[stop] = (name, row.revision)
-            } else if let revision = self.asked[stop], revision > row.revision {
+            if let revision = self.asked[stop], revision > row.revision {
                 self.found[stop] = (name, revision)
                 self.repeated.insert(stop)
+            } else if self.mustStay(row), stop.isState ? isChosen : editsLists {
+                self.found[stop] = (name, row.revision)
             }
         }
     }

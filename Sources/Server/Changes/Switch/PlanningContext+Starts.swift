@@ -7,6 +7,34 @@ internal import Merging
 internal import Service
 
 extension PlanningContext {
+    /// Refuses to name companies that an exception for one of their segments would keep from a flag.
+    func checkCompanies(
+        of switches: [FlagSwitch],
+        in flag: Flag,
+        of place: EnvironmentID
+    ) throws(Status) {
+        let named = Set(
+            switches.filter { $0.listedLevel == .company }.flatMap(\.group.condition[0].values)
+        )
+        guard !named.isEmpty, !flag.targeting.segmentKeys.isEmpty else { return }
+        let index = SegmentIndex { self.store.segment(place, $0) }
+        let reach = SegmentReach(of: flag, in: index)
+        let stops = FlagRanking(flag).rows.filter(\.isStop).compactMap(\.own?.rule.clauses)
+        for key in stops.filter({ $0.count == 1 && !$0[0].isNegated }).flatMap(\.segmentKeys)
+        where index[key]?.field == OverrideLevel.company.attribute {
+            let members = named.filter { index.lists($0, in: key) }
+            guard let ids = members.subtracting(reach.ids(passing: key, among: members)).names
+            else { continue }
+            let command = "bandera segment remove \(key) ID -e \(place)"
+            throw Status(
+                Refusal(
+                    code: .illegalTransition,
+                    message: .companyIsInStop(flag.key, key, ids, command)
+                )
+            )
+        }
+    }
+
     /// Checks the flags that changes turn on for a release or an experiment, as the switch checks its own results.
     func checkStarts(
         in effects: [Effect],

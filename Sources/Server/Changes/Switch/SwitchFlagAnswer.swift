@@ -52,6 +52,7 @@ extension SwitchFlagRequest: ChangeSetRequest {
         }
         wanted = wanted.withoutSpareCopies(since: flag)
         try Self.checkControl(of: flag, over: wanted)
+        if self.isOn { try context.checkCompanies(of: switches, in: wanted, of: place) }
         var patch = try Self.patch(
             from: flag,
             to: wanted,

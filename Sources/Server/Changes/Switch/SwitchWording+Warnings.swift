@@ -56,21 +56,15 @@ extension SwitchWording {
         switches.flatMap(\.conditions).filter(FlagShares(self.flag).excepts)
     }
 
-    /// The warnings about the overrides and named rules that an exception replaces, because its removal does not bring them back.
+    /// The warning about the overrides that an exception replaces, because its removal does not bring them back.
     func warnings(aboutRowsLostIn wanted: Flag) -> [Phrase] {
         let kept = Set(wanted.allOverrides.map { [$0.level.attribute, $0.subject, $0.variation] })
         let lost = FlagRanking(self.flag).rows.filter { $0.part == .overrides && $0.share > .none }
             .map { row in
                 row.keeping { !kept.contains([row.field ?? "", $0, row.variation ?? ""]) }
             }.filter { !$0.ids.isEmpty }
-        let ids = Set(wanted.targeting.rules.map(\.id))
-        let rules = FlagGroups(self.flag).ownRules.filter {
-            $0.isNamed && !$0.isMovedList && !ids.contains($0.id)
-        }
-        return rules.map { .replacesRule(wanted.key, $0.id) }
-            + (lost.isEmpty
-                ? []
-                : [.replacesOverride(wanted.key, self.list(lost.recipientRows(of: self.flag)))])
+        return lost.isEmpty
+            ? [] : [.replacesOverride(wanted.key, self.list(lost.recipientRows(of: self.flag)))]
     }
 
     /// The same for the users, companies and whole groups that were on by themselves.

@@ -217,6 +217,31 @@ extension Phrase {
         en: "flag {0} stays on for {1}, because it also names them outside segment {2}",
         es: "el flag {0} sigue encendido para {1}, porque también los nombra fuera del segmento {2}"
     )
+    static let leavesException = Phrase(
+        en: "flag {0} can now be on for {1}, who leave segment {2}, for which it is off",
+        es:
+            "el flag {0} ahora puede estar encendido para {1}, que salen del segmento {2}, para el que está apagado"
+    )
+    static let ruleLeavesException = Phrase(
+        en:
+            "flag {0} can now be on for the users who leave a rule of segment {1}, for which it is off",
+        es:
+            "el flag {0} ahora puede estar encendido para los usuarios que salen de una regla del segmento {1}, para el que está apagado"
+    )
+    static let narrowsStop = Phrase(
+        en: "flag {0} is no longer off for all members of segment {1}",
+        es: "el flag {0} ya no está apagado para todos los miembros del segmento {1}"
+    )
+    static let endsEditOf = Phrase(
+        en: "for {0}, this takes back what {1} has scheduled in change set {2}",
+        es: "para {0}, esto revierte lo que {1} programó en el conjunto de cambios {2}"
+    )
+    static let companyIsInStop = Phrase(
+        en:
+            "flag {0} is off for segment {1}, which has {2} and goes first; take them out of it: {3}",
+        es:
+            "el flag {0} está apagado para el segmento {1}, que incluye a {2} y va primero; sácalos de él: {3}"
+    )
     static let moreUsersAhead = Phrase(
         en: "flag {0} has more users ahead of segment {1}: its members among them get the flag",
         es:

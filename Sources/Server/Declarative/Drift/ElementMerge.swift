@@ -101,10 +101,11 @@ struct ElementMerge {
             audience = edit.merged(into: flag.audience)
             (all[0].audience, all[2].audience) = (flag.audience, flag.audience)
         } else if editsMovedList
-            || hasWeights && flag.release == nil && flag.hasMovedAudience
-                && all[0].audience != all[2].audience
+            || flag.release == nil && all[0].audience != all[2].audience
+                && (flag.hasMovedAudience
+                    ? hasWeights : !statesGroups && flag.hasListsBeforeCondition)
         {
-            // The same for the lists of the rollout's group within it, and for the users that weights divide.
+            // The same for the lists of the rollout's group, and for the users that weights divide.
             var groups = FlagGroups(flag)
             guard groups.isExact else { return nil }
             groups.rolloutAudience = edit.merged(into: flag.rolloutAudience)
@@ -174,6 +175,11 @@ extension Flag {
                 mine[keyPath: list] != base[keyPath: list]
                     && self.audience[keyPath: list] != stored[keyPath: list]
             }
+    }
+
+    /// Whether its rollout has a condition that no audience can state, and its rules store lists, which none must limit.
+    fileprivate var hasListsBeforeCondition: Bool {
+        self.hasMovedLists && !FlagGroups(self).main.condition.audienceAndRest.rest.isEmpty
     }
 
     /// The share of the group or rule that has a condition; `nil` if it has none.

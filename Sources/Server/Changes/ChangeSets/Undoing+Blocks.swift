@@ -1,0 +1,86 @@
+internal import BanderaClientProtocol
+internal import BanderaReleases
+internal import BanderaWire
+internal import FlagStore
+internal import Flags
+internal import Ledger
+internal import Merging
+internal import Service
+
+/// The later decisions in other segments, which no merge of one object can see.
+extension Undoing {
+    /// Refuses writes that give a flag to somebody whom a person has kept from it after a revision.
+    func checkLaterBlocks(passedBy writes: [WriteRequest], since last: Revision) throws(Status) {
+        let store = self.context.store
+        let lists = writes.map(\.part).filter { $0.object.kind == .segment }
+        for place in Set(lists.compactMap(\.place)).union(self.reverted.keys).sorted() {
+            let stated = lists.filter { $0.place == place }.compactMap(\.command.statedSegment)
+            let index = SegmentIndex { store.segment(place, $0) }.with(stated)
+            let flags = self.reverted[place] ?? [:]
+            let users = store.flags(reachedFrom: stated.map { .segment($0.key) }, in: place)
+            lazy var stops = store.stops(in: self.organization)
+            var known: Set<SegmentBypass> = []
+            for key in Set(flags.keys).union(users).sorted() {
+                guard let flag = store.flag(place, key)?.flag, !flag.targeting.segmentKeys.isEmpty
+                else { continue }
+                let old = SegmentReach(of: flag, in: index.base)
+                let new = SegmentReach(of: flags[key] ?? flag, in: index)
+                let object = ChangedObject(.flag, key.rawValue, in: place.environment)
+                for bypass in SegmentBypass.all(from: old, to: new)
+                where known.insert(bypass).inserted {
+                    let ids = try self.ids(passing: bypass, in: place, index, since: last)
+                    try object.refuseUndo(for: ids, in: bypass.key)
+                }
+                guard !stated.isEmpty, !new.stopping.isEmpty else { continue }
+                for set in stops[object] ?? [] where set.revision > last {
+                    for segment in new.stopping.intersection(
+                        set.intent?.exception?.clauses.segmentKeys ?? []
+                    ).sorted() {
+                        try object.refuseUndo(
+                            for: new.members(leaving: segment, since: old),
+                            in: segment
+                        )
+                    }
+                }
+            }
+        }
+    }
+
+    /// The IDs whose later edit in a segment a flag would no longer heed.
+    private func ids(
+        passing bypass: SegmentBypass,
+        in place: EnvironmentID,
+        _ index: SegmentIndex,
+        since last: Revision
+    ) throws(Status) -> Set<Value> {
+        var search = SegmentStopSearch(
+            in: ChangedObject(.segment, bypass.key, in: place.environment)
+        ) {
+            $0.revision > last && $0.source != UndoRequest.source
+        }
+        if !bypass.isStop {
+            let members = index.base.ids(of: bypass.key)
+            search.add(.excluded, of: bypass.entries(.excluded, in: index))
+            search.add(
+                .removed,
+                of: bypass.entries(.removed, in: index).union(bypass.named.subtracting(members))
+            )
+        } else if !bypass.isDropped, bypass.lead?.hasNewRule != true {
+            search.add(.added, of: bypass.entries(.added, in: index))
+        }
+        try search.read(self.ledger, of: self.organization, at: self.context.store.applied)
+        return Set(search.found.values.flatMap(\.entries))
+    }
+}
+
+extension ChangedObject {
+    /// Refuses an undo that gives this flag to some members whom a segment has kept from it.
+    fileprivate func refuseUndo(for members: Set<Value>, in segment: String) throws(Status) {
+        guard !members.isEmpty else { return }
+        let name = Phrase.objectOf(self.phrase, self.environment)
+        let cause =
+            members.subtracting([.null]).names.map { Phrase.undoPassesBlock(name, $0, segment) }
+            ?? .ruleLeavesException(self.subject, segment)
+        throw Status(Refusal(code: .illegalTransition, message: .nothingUndone(cause)))
+    }
+}
