@@ -162,10 +162,27 @@ struct RecipientMerge {
         let raised = Set(self.raisedGroups.map(\.old.condition.key))
         return mine.compactMap { users, own in
             theirs[users].map { other in
-                if own.isEmpty && other.isEmpty || raised.contains(users) { return .none }
+                if own.isEmpty && other.isEmpty || raised.contains(users)
+                    || self.areApart(exception: own, rule: other, in: self.theirs)
+                    || self.areApart(exception: other, rule: own, in: self.mine)
+                {
+                    return .none
+                }
                 return groups.contains(users) ? .conflict : EditOverlap(own, other)
             }
         }.max() ?? .none
+    }
+
+    /// Whether one edit adds or ends an exception, and the other only changes the rule behind it; an end still needs that rule.
+    private func areApart(exception: Set<Grant>, rule: Set<Grant>, in side: FlagGroups) -> Bool {
+        let isOff = { (serve: Serve) in self.base.flag.share(of: serve) == .none }
+        guard exception.count == 1, exception.allSatisfy({ isOff($0.serve) }), rule.count == 1,
+            let grant = rule.first, !isOff(grant.serve),
+            case let own = self.base.ownRules.filter({ $0.clauses.key == grant.users }),
+            let old = own.first(where: { $0.serve == grant.serve })
+        else { return false }
+        return !own.contains { isOff($0.serve) }
+            || side.ownRules.contains { $0.serve == old.serve && old.clauses.implies($0.clauses) }
     }
 
     /// The grants that a side has added or removed, by their users; none if it has only changed their form.

@@ -182,4 +182,63 @@ struct StoppedSegmentTests {
             )
         )
     }
+
+    @Test func filesTakeNoMemberOutOfANestedSegment() throws {
+        let parent = ", {key: all, rules: ['segment a']}"
+        try self.commit(Self.before + parent, "rollout_percentage: 100")
+        try self.bob.run("flag off pay --segment all")
+        #expect(
+            try self.refusal(Self.moved + parent, "rollout_percentage: 100").contains(
+                "(segment all)"
+            )
+        )
+    }
+
+    @Test func aCompanyThatIsOffByNameCanLeaveARuleOfIt() throws {
+        try self.commit("{key: a, rules: ['company in u1, u2']}", "rollout_percentage: 100")
+        try self.bob.run("flag off pay --segment a")
+        try self.bob.run("flag off pay --company u2")
+        try self.commit("{key: a, rules: ['company in u1']}", "rollout_percentage: 100")
+        #expect(try !self.gets("u1") && !self.gets("u2") && self.gets("u3"))
+    }
+
+    @Test(arguments: [
+        ["plan in FREE", "'p: plan in FREE, PRO -> on'", "would be on for users"],
+        [
+            "company in u1", "'p: company in u1, u2 -> on', 'q: plan in PRO -> on'",
+            "off for some users of rule p",
+        ],
+    ])
+    func aWiderRuleMovesNobodyAcrossARuleThatIsOff(texts: [String]) throws {
+        let rules = "'p: \(texts[0]) -> on', 'q: plan in PRO -> on'"
+        try self.commit("", "rules: [\(rules)]")
+        try self.bob.run("flag update pay --add-rule", "q: plan in PRO -> off")
+        #expect(try self.refusal("", "rules: [\(texts[1])]").contains(texts[2]))
+        try self.commit("", "rules: [\(rules), 'r: company in u2 -> on']")
+        #expect(try !self.gets("u2") && self.gets("u1") == texts[0].contains("u1"))
+    }
+
+    @Test(
+        arguments: [
+            "'p: plan in PRO, FREE -> on'", "'p: plan in PRO -> on', 'q: plan in FREE -> on'",
+        ],
+        ["on", "remove-exception"]
+    )
+    func aCommitLeavesTheEndOfAWindow(rules: String, end: String) throws {
+        try self.commit("", "rules: ['p: plan in PRO -> on']")
+        try self.bob.run("flag off pay --plan PRO")
+        try self.bob.run("flag \(end) pay --plan PRO --at 1h")
+        try self.commit("", "rules: [\(rules)]")
+        #expect(try !self.gets("u1") && self.gets("u1", after: 1))
+        #expect(try self.admin.run("evaluate pay --user u --plan FREE")["value"] == true)
+    }
+
+    @Test(arguments: [false, true]) func anIncidentLeavesTheCommitThatWaits(ends: Bool) throws {
+        try self.commit("", "rules: ['p: plan in PRO -> on']")
+        try self.commit("", "rules: ['p: plan in PRO, FREE -> on']", "--at 1h")
+        try self.bob.run("flag off pay --plan PRO")
+        if ends { try self.bob.run("flag remove-exception pay --plan PRO") }
+        #expect(try self.gets("u1", after: 1) == ends)
+        #expect(try self.admin.run("evaluate pay --user u --plan FREE")["value"] == true)
+    }
 }

@@ -217,4 +217,20 @@ extension TimedAccessTests {
             try self.gets("--user u --company c1", after: 1) && !self.gets("--user u --company c2")
         )
     }
+
+    @Test func anOffStopsTheScheduledLockOfItsCompany() throws {
+        let id = try self.admin.run("flag override set pay on --for company=c1 --locked --at 1h")[
+            "id"
+        ]
+        #expect(try self.warnings("flag off pay --company c1").contains("stops change set \(id)"))
+        #expect(try !self.gets("--user u --company c1", after: 1))
+    }
+
+    @Test func aTrialThatRunsLateDoesNotFailAtTheEndDate() throws {
+        let id = try self.admin.run("flag on pay --user eva --at 1h")["id"]
+        let end = self.admin.cluster.now.advanced(by: 7_200_000).rfc3339
+        try self.admin.run("flag update pay --end \(end)")
+        self.admin.cluster.skip(.seconds(3 * 3_600))
+        #expect(try self.admin.changeSet(id)["change_set"]["state"] == "applied")
+    }
 }

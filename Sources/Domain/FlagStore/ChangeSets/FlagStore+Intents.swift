@@ -19,7 +19,7 @@ extension FlagStore {
         guard !intent.addsUsers || flag.canTakeUsers else {
             throw Refusal(code: .illegalTransition, message: .offForSwitch(flag.key))
         }
-        guard !intent.addsUsers || set.at == nil || !flag.hasEnded(at: self.time) else {
+        guard !intent.addsUsers || set.at.map(flag.hasEnded) != true else {
             throw Refusal(code: .illegalTransition, message: .endedForSwitch(flag.key))
         }
         guard let own = flag.parts(doing: intent, insteadOf: parts, of: set) else {

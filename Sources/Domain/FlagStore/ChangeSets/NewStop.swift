@@ -98,7 +98,7 @@ struct NewStop {
         return rest.set.intent?.lists.isEmpty == true ? nil : rest
     }
 
-    /// Whether a waiting set would end what it has only repeated.
+    /// Whether a waiting set would end what it has only repeated, or lock one of its IDs on.
     mutating func isEnded(
         by stored: StoredChangeSet,
         _ claims: Claims,
@@ -110,15 +110,16 @@ struct NewStop {
                 && (stored.set.intent?.addsUsers
                     ?? (claim.stated.contains(.enabled) && self.result(of: stored).enabled))
         }
-        guard stored.set.intent == nil, !self.repeated.isEmpty else { return false }
+        guard stored.set.intent == nil else { return false }
         let places = claim.overrides.intersection(
             self.intent.lists.flatMap { level, ids in
                 ids.map { Override.Place(level: level, subject: $0) }
             }
         )
-        guard !places.isEmpty || !claim.stated.isDisjoint(with: [.targets, .rules]) else {
-            return false
-        }
+        guard
+            !places.isEmpty
+                || !claim.stated.isDisjoint(with: [.targets, .rules]) && !self.repeated.isEmpty
+        else { return false }
         guard budget.spend(on: self.after) else { return true }
         let result = self.result(of: stored)
         let (old, new) = (self.shares, FlagShares(result))

@@ -186,7 +186,11 @@ struct FileComparison: Sendable {
                     besides: Set(plan.changedObjects.map(\.shown)),
                     in: context
                 ) ?? [])
-            self.reminders = Dictionary(all) { first, _ in first }
+            // The end of an overruled schedule can stop others.
+            let amended = all.isEmpty ? nil : try? self.source?.withoutSchedules(context)
+            self.reminders = Dictionary(all) { first, _ in first }.filter {
+                amended?.store.changeSet($0.key, of: self.owner)?.set.conflict == nil
+            }
         }
         if plan.steps.isEmpty {
             warnings += self.reminders.sorted { $0.key < $1.key }.map(\.value.english)

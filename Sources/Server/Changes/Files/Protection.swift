@@ -131,18 +131,29 @@ struct Protection: Sendable {
         return rest
     }
 
-    /// The refusal of changes after which a flag passes the stops of a segment; `nil` if there is none.
+    /// The refusal of changes after which a flag passes the stops of a segment or a rule; `nil` if there is none.
     func failure(
         of changes: @autoclosure () -> [ObjectChange],
         of organization: String,
         in store: FlagStore
     ) -> FileFailure? {
         let searches = self.segments.values + self.passed
-        let stopped = self.stops.mapValues { $0.segments.map(\.key) }.filter { !$1.isEmpty }
-            .merging(self.laterStops, uniquingKeysWith: +)
-        guard !searches.isEmpty || !self.lists.isEmpty || !stopped.isEmpty else { return nil }
-        return BypassedStops(by: changes(), of: organization, stopped: stopped, in: store)
-            .failure(for: searches, scheduled: self.lists)
+        let rules = StoppedRules(
+            made: self.stops.mapValues { ($0.rules.map(\.rule), $0.other) }.filter {
+                !$1.rules.isEmpty
+            },
+            scheduled: self.laterStops
+        )
+        let hasLists = !searches.isEmpty || !self.lists.isEmpty
+        guard hasLists || !rules.isEmpty, case let all = changes() else { return nil }
+        let passed =
+            hasLists
+            ? BypassedStops(by: all, of: organization, in: store).failure(
+                for: searches,
+                scheduled: self.lists
+            )
+            : nil
+        return passed ?? rules.failure(of: all, of: organization, in: store)
     }
 
     /// Gives a segment the IDs and rules that keep a flag from somebody, and leaves out its scheduled edits; returns the causes of those differences.

@@ -59,19 +59,9 @@ struct BypassedStops {
     }
 
     private(set) var passages: [Passage] = []
-    /// For each flag, the segments for which a person has turned it off.
-    private let stopped: [ChangedObject: [String]]
-    /// The refusal for the first IDs that move out of such a segment.
-    private var escape: FileFailure?
 
     /// - Parameter changes: those of stored objects that the files make.
-    init(
-        by changes: [ObjectChange],
-        of organization: String,
-        stopped: [ChangedObject: [String]] = [:],
-        in store: FlagStore
-    ) {
-        self.stopped = stopped
+    init(by changes: [ObjectChange], of organization: String, in store: FlagStore) {
         let served = changes.filter { [.flag, .segment].contains($0.object.kind) }
         let places = Dictionary(grouping: served, by: \.object.environment)
         for (name, own) in places.sorted(by: { $0.key < $1.key }) {
@@ -97,34 +87,15 @@ struct BypassedStops {
             segments.compactMap { try? SegmentDefinition(document: $0.after) }
         )
         var known: Set<SegmentBypass> = []
-        let stopped = Set(
-            self.stopped.keys.filter { $0.environment == place.environment }.map {
-                FlagKey($0.subject)
-            }
-        )
-        for key in Set(flags.keys).union(users).union(stopped).sorted() {
-            guard let flag = store.flag(place, key)?.flag,
-                !flag.targeting.segmentKeys.isEmpty || stopped.contains(key),
+        for key in Set(flags.keys).union(users).sorted() {
+            guard let flag = store.flag(place, key)?.flag, !flag.targeting.segmentKeys.isEmpty,
                 let change = flags[key] ?? segments.first, flags[key]?.after != .null
             else { continue }
             let result = flags[key].flatMap { try? FlagDefinition(document: $0.after) }
-            let (old, new) = (
-                SegmentReach(of: flag, in: before),
-                SegmentReach(of: result.map(flag.with) ?? flag, in: after)
-            )
-            for stop in self.stopped[ChangedObject(.flag, key.rawValue, in: place.environment)]
-                ?? []
-            where self.escape == nil {
-                self.escape = new.members(leaving: stop, since: old).members.map {
-                    .conflict(
-                        "nothing was changed: with these files, flag \(key) in \(place) could be on for \($0), because they leave segment \(stop), for which somebody has turned it off, or scheduled that",
-                        next:
-                            "to keep that, turn the flag off for them first; to end it, take them out of segment \(stop) by hand first; to leave it to the files, give them the same exception"
-                    )
-                }
-            }
-            for bypass in SegmentBypass.all(from: old, to: new) where known.insert(bypass).inserted
-            {
+            for bypass in SegmentBypass.all(
+                from: SegmentReach(of: flag, in: before),
+                to: SegmentReach(of: result.map(flag.with) ?? flag, in: after)
+            ) where known.insert(bypass).inserted {
                 self.passages.append(
                     Passage(
                         segment: ChangedObject(.segment, bypass.key, in: place.environment),
@@ -162,7 +133,7 @@ struct BypassedStops {
                 }
             }
         }
-        return self.escape
+        return nil
     }
 }
 

@@ -61,15 +61,19 @@ struct StopSearch: Sendable {
         }
     }
 
-    /// The segments that the rules among the found stops name, each with the revision of its stop.
-    var segments: [(key: String, revision: Revision)] {
-        self.present.targeting.rules.flatMap { rule -> [(String, Revision)] in
+    /// The rules among the found stops, each with the revision of its stop.
+    var rules: [(rule: Rule, revision: Revision)] {
+        self.present.targeting.rules.compactMap { rule in
             let condition = rule.clauses.key
             let origin =
                 self.found[.group(condition)] ?? self.found[.rule(name: rule.id, condition)]
-            return origin.map { found in rule.clauses.segmentKeys.map { ($0, found.revision) } }
-                ?? []
+            return origin.map { (rule, $0.revision) }
         }
+    }
+
+    /// The segments that they name.
+    var segments: [(key: String, revision: Revision)] {
+        self.rules.flatMap { rule, revision in rule.clauses.segmentKeys.map { ($0, revision) } }
     }
 
     /// Leaves the stops of lists that a source has sent to its files.

@@ -146,6 +146,7 @@ extension SwitchFlagRequest: ChangeSetRequest {
         return switches.allSatisfy { one in
             guard self.isOn else { return !one.conditions.contains(where: old.excepts) }
             return one.listedLevel != nil
+                || old.excepts(one.group.condition) && one.group.share == .all
                 || old.share(of: one.group.condition) != new.share(of: one.group.condition)
         }
     }

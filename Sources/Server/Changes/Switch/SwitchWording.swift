@@ -180,7 +180,9 @@ struct SwitchWording {
             let changes = wanted.recipientRows(since: self.flag), let first = changes.first,
             !old.isNobody || first.row.isException
         else { return nil }
-        let (key, who, place) = (wanted.key, self.list(changes.map(\.row)), self.place.environment)
+        var seen: Set<UserGroup> = []
+        let rows = changes.map(\.row).filter { seen.insert($0.group).inserted }
+        let (key, who, place) = (wanted.key, self.list(rows), self.place.environment)
         guard !first.row.isException else {
             return (isLater ? Phrase.willBeOffFor : .isOffFor)(key, who, place)
         }
