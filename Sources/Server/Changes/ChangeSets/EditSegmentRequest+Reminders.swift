@@ -32,7 +32,7 @@ extension EditSegmentRequest {
                 }
                 // Of two scheduled replacements, the later one holds.
                 let isReplaced = time != nil && self.isExclusive && patch.isExclusive
-                if isReplaced { ids = (ids + made.added.lacking(in: patch.ids)) }
+                if isReplaced { ids += made.added.lacking(in: patch.ids) }
                 let addsOthers = ids.isEmpty && self.isExclusive && stored.isSegmentPatch
                 if addsOthers {
                     ids = patch.added.filter { !named.contains($0) && !changed.contains($0) }

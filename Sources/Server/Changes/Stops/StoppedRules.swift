@@ -6,7 +6,9 @@ internal import FlagStore
 internal import Flags
 internal import Merging
 
-/// The rules by which people keep flags from users. Drift keeps such a rule, but not who reaches it, so served values decide.
+/// The rules by which people keep flags from users.
+///
+/// Drift keeps such a rule, but not who reaches it, so served values decide.
 struct StoppedRules {
     /// For each flag, those that files lack, and the version of the files.
     let made: [ChangedObject: (rules: [Rule], file: Flag)]
