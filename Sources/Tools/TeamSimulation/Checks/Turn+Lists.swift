@@ -83,7 +83,7 @@ extension Turn {
 
     /// The IDs that the call keeps from flags with the right to do so, and has found so in their list.
     var repeatedBlocks: Set<String> {
-        guard let call = self.done, let (name, key) = call.segment,
+        guard let call = self.decided, let (name, key) = call.segment,
             [.addToSegment, .removeFromSegment, .excludeFromSegment].contains(call.operation),
             self.roster.may(call.token, .release, in: name),
             self.before.segment(key, in: name) != nil,

@@ -39,6 +39,13 @@ struct Turn {
         self.answer?.isSuccess == true && self.call?.isImmediate == true ? self.call : nil
     }
 
+    /// The same, or a proposal that has found nothing to change, and so can decide without approvals.
+    var decided: Call? {
+        self.done
+            ?? (self.answer?.body["state"] == "unchanged" && self.call?.isScheduled == false
+                ? self.call : nil)
+    }
+
     /// The flags with a new revision.
     var edited: [FlagID] {
         FlagID.all.filter { self.before.flag($0)?.revision != self.after.flag($0)?.revision }

@@ -91,7 +91,7 @@ struct Journal {
                 self.waiting[id]?.overruled.formUnion(ids)
             }
         }
-        if let call = turn.done, case let ids = turn.repeatedBlocks, !ids.isEmpty {
+        if let call = turn.decided, case let ids = turn.repeatedBlocks, !ids.isEmpty {
             let opposite: Operation =
                 call.operation == .addToSegment ? .removeFromSegment : .addToSegment
             for (id, request) in self.waiting
