@@ -184,7 +184,10 @@ def test_a_week_is_planned_on_a_flag_that_is_off_today(tenant, reader):
     ana.confirm()
     expect(ana.open("flags/search").main.locator("#coming ins")).to_have_text(["yes", "no"])
     expect(ana.main.locator("#coming li").last).to_contain_text("If the changes that are scheduled earlier run")
-    ana.main.get_by_role("button", name="Cancel…").first.click()
+    # An "off" needs no earlier schedule, unlike a new share.
+    later = {"on": True, "rollout_percentage": 80, "at": f"{NEXT_YEAR}-03-02 09:00"}
+    tenant.operator.change("POST", f"{tenant.flags}/search/switch", later)
+    ana.open("flags/search").main.get_by_role("button", name="Cancel…").first.click()
     expect(ana.review).to_contain_text("was planned with this change of flag search")
 
 
