@@ -19,9 +19,9 @@ def scraper():
     return Client(TOKEN_FILE.read_text().strip())
 
 
-def samples():
-    """The first node's values, by metric name with labels."""
-    lines = scraper().get("/metrics").text.splitlines()
+def samples(client=None, node=""):
+    """The values of a node, by default the first, by metric name with labels."""
+    lines = (client or scraper()).get(f"{node}/metrics").text.splitlines()
     return {name: float(value) for name, value in (line.rsplit(" ", 1) for line in lines if line[0] != "#")}
 
 

@@ -12,6 +12,7 @@ import yaml
 
 from cluster import NODES, WEB_TOKEN, Client, kill_node, new_name, start_dead_nodes, wait_until
 from monitoring import FILES, ROOT, prometheus, promtool, running, samples, scraper
+from operated import Cluster
 
 ALERTS = (FILES / "alerts.yml").read_text()
 
@@ -59,14 +60,28 @@ def test_metrics_count_the_work_and_name_no_tenant(organization, client):
         organization.create_flag("private_name")
         client.change("POST", "/ofrep/v1/evaluate/flags/private_name", {"context": {"targetingKey": "ana"}})
         wait_until(lambda: growth("bandera_push_duration_seconds_count") == 1, 60)
-        during = samples()
-    for gauge in ("bandera_watches", "bandera_client_connections"):
-        wait_until(lambda: 0 <= samples()[gauge] < during[gauge], 60)
     assert growth('bandera_writes_total{result="applied"}') == growth("bandera_write_duration_seconds_count") == 1
     assert growth("bandera_evaluation_requests_total") == 1
     text = scraper().get("/metrics").text
     assert organization.name not in text and "private_name" not in text
     promtool("check", "metrics", text=text)
+
+
+def test_gauges_follow_a_watch(tmp_path):
+    # A node of its own: in a cluster, clients move between the nodes.
+    with Cluster(tmp_path, 1) as cluster:
+        cluster.start()
+        for path in ("organizations/acme", "environments/acme/production"):
+            cluster.http.change("PUT", f"{cluster.api}/{path}", {})
+
+        def gauges():
+            values = samples(cluster.http, f"http://{cluster.nodes[0].web}")
+            return [values["bandera_watches"], values["bandera_client_connections"]]
+
+        command = ["bandera", "flag", "watch", "-e", "acme/production"]
+        with running(*command, cwd=tmp_path, env=cluster.variables, stdout=subprocess.DEVNULL):
+            wait_until(lambda: gauges() == [1, 1], 60)
+        wait_until(lambda: gauges() == [0, 0], 60)
 
 
 def test_responses_and_refused_writes_are_counted(organization, client):
