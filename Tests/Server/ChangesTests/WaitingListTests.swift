@@ -376,7 +376,9 @@ struct WaitingListTests {
                 edit.apply(to: &list)
                 for index in waiting.indices {
                     let other = waiting[index]
+                    // A removal decides also for the IDs that the list lacks.
                     let lost = before.symmetricDifference(list).subtracting(other.awaited)
+                        .union(edit.adds ? [] : ids.subtracting(before))
                         .filter { other.adds != edit.adds && other.ids.contains($0) }
                     let isTold = warnings.contains {
                         $0.contains("change set \(other.id),") && $0.contains("the opposite")
