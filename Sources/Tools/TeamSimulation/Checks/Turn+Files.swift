@@ -258,7 +258,10 @@ extension Turn {
                 ? later == has && had != has
                 : !had.symmetricDifference(later).isDisjoint(with: had.symmetricDifference(has))
         }
-        // A file without a source ends the edits of colleagues, which the schedule only restates.
+        let earlier = self.before.store.schedules(of: "acme").prefix { $0.set.id != stored.set.id }
+        lazy var found = Outlook(self.before.store, after: Array(earlier), for: nil).store
+            .flag(id.environment, FlagKey(id.key))?.flag
+        // A file without a source ends the edits of colleagues, also scheduled ones, which the schedule only restates.
         func makesEdit<Element: Hashable>(
             in field: Flag.Field,
             _ elements: (FlagDefinition) -> [Element]
@@ -266,8 +269,9 @@ extension Turn {
             guard let later = stored.values(of: id, stating: field).map(elements) else {
                 return true
             }
-            let lists = [old, new].map { Set($0.map { elements($0.definition) } ?? []) }
+            let lists = [old, new, found].map { Set($0.map { elements($0.definition) } ?? []) }
             return !lists[0].symmetricDifference(later)
+                .intersection(lists[2].symmetricDifference(later))
                 .isDisjoint(with: lists[0].symmetricDifference(lists[1]))
         }
         self.expect(

@@ -130,9 +130,10 @@ extension Turn {
 }
 
 extension Flag {
-    /// The IDs in its targets that are on.
+    /// The IDs in its targets that are on; with `on` as the off variation, those are exceptions.
     fileprivate var testers: Set<String> {
-        Set(
+        guard self.offVariation != "on" else { return [] }
+        return Set(
             self.withListsInPlace().targeting.targets.filter { $0.variation == "on" }.flatMap(
                 \.values
             )

@@ -73,12 +73,13 @@ struct StopJournal {
         }
     }
 
-    /// The stops that the files and promotions of a turn have ended.
+    /// The stops that the files and promotions of a turn have ended; one that only loses its role as "off" keeps its value.
     func ended(by turn: Turn) -> [Stop] {
         guard !self.stops.isEmpty, turn.onlyCopies else { return [] }
-        return self.stops.filter { turn.after.keeps($0) == false }.sorted {
-            $0.description < $1.description
-        }
+        return self.stops.filter { stop in
+            let values = [turn.before, turn.after].map { $0.value(of: stop) }
+            return turn.after.keeps(stop) == false && (values[1] == nil || values[0] != values[1])
+        }.sorted { $0.description < $1.description }
     }
 
     mutating func note(_ turn: Turn) {
@@ -173,10 +174,21 @@ extension Observation {
         switch stop.means {
         case .exclusion: return self.states(stop)
         case .exception(let id, _), .blocklist(let id, _):
-            guard var flag = self.flag(id), flag.onVariation != flag.offVariation,
+            guard let flag = self.flag(id), flag.onVariation != flag.offVariation else {
+                return nil
+            }
+            return flag.isArchived ? self.states(stop) : self.value(of: stop) == self.offValue(id)
+        }
+    }
+
+    /// The value that the user of a stop would get if its flag were on for everybody; `nil` without a flag.
+    fileprivate func value(of stop: StopJournal.Stop) -> Value? {
+        switch stop.means {
+        case .exclusion: return nil
+        case .exception(let id, _), .blocklist(let id, _):
+            guard var flag = self.flag(id), !flag.isArchived,
                 let view = self.store.view(of: id.environment)
             else { return nil }
-            guard !flag.isArchived else { return self.states(stop) }
             flag.targeting.rules = FlagGroups(flag).ownRules
             (flag.enabled, flag.status, flag.rollout, flag.start, flag.end) = (
                 true, .active, .all, nil, nil
@@ -185,7 +197,7 @@ extension Observation {
                 Audience(), [], []
             )
             return CompiledFlag(flag).evaluate(Population.users[stop.user], now: self.now, in: view)
-                .value == self.offValue(id)
+                .value
         }
     }
 }
