@@ -92,4 +92,50 @@ extension BypassedStopsTests {
         let outcome = try self.commit(lists: ["europe": ["ana"], "states": ["eva"]], serve)
         #expect(outcome.status == 0 && !outcome.error.contains("\""), "\(outcome.error)")
     }
+
+    @Test(
+        arguments: [
+            ", 'q: plan in FREE -> on']", "], rollout_percentage: 100",
+        ],
+        [false, true]
+    )
+    func aNegatedBlocklistHolds(gain: String, waits: Bool) throws {
+        let commit = { (rules: String, options: String) in
+            try self.send("apply --source git \(options)", ["blocked": ["bob"]], "rules: [\(rules)")
+        }
+        let rule = "'p: plan in PRO and not segment blocked -> on'"
+        _ = try commit(rule + "]", "")
+        if waits { #expect(try commit(rule + gain, "--at 1h").status == 0) }
+        let warnings = try self.admin.command("segment add blocked ana").error
+        #expect(warnings.contains("this stops") == waits, "\(warnings)")
+        if !waits {
+            let refusal = try commit(rule + gain, "").error
+            #expect(refusal.contains("begin its rules with 'segment blocked -> off'"), "\(refusal)")
+            #expect(try commit("'segment blocked -> off', " + rule + gain, "").status == 0)
+        }
+        self.admin.cluster.skip(.seconds(3_601))
+        #expect(try self.served("ana --plan FREE", "eva --plan FREE") == [false, !waits])
+    }
+
+    @Test(arguments: [
+        ("{key: blocked, excluded: [ana]}, {key: pilots, attribute: company}", "nor exclude it"),
+        ("{key: blocked}, {key: pilots, attribute: company, included: [c]}", "more users ahead"),
+        ("{key: blocked}, {key: pilots, attribute: company, rules: ['plan in A']}", "more users"),
+        ("{key: blocked, attribute: company}", "another attribute"),
+    ])
+    func noEditOfSegmentsEndsABlock(segments: String, cause: String) throws {
+        let commit = { (segments: String) in
+            let rules = "rules: ['p: segment pilots -> on', 'segment blocked -> off']"
+            return try self.admin.outcome(
+                "apply -f - --source git",
+                input: "segments: [\(segments)]\nflags: [{key: pay, enabled: true, "
+                    + "status: active, rollout_percentage: 100, \(rules)}]"
+            )
+        }
+        _ = try commit("{key: blocked}, {key: pilots, attribute: company}")
+        try self.admin.run("segment add blocked ana")
+        let refusal = try commit(segments).error
+        #expect(refusal.contains(cause), "\(refusal)")
+        #expect(try self.served("ana --company c --plan A") == [false])
+    }
 }

@@ -293,9 +293,9 @@ struct BypassedStopsTests {
     @Test(arguments: [
         ("crew: plan in A, B -> on", ""), ("staff: plan in A -> on", ""),
         ("staff: plan in A, B, C -> on", "more users ahead"),
-        ("crew: plan in C -> on", "put the new rule behind"),
+        ("crew: plan in C -> on", "more users ahead"),
     ])
-    func aRuleAheadIsKnownByItsUsersOrItsName(rule: String, answer: String) throws {
+    func aRuleAheadIsKnownByItsUsers(rule: String, answer: String) throws {
         let commit = { (rule: String) in
             let rules = "rules: ['\(rule)', 'segment blocked -> off']"
             return try self.send("apply --source git", ["blocked": ["bob"]], rules)
@@ -303,7 +303,7 @@ struct BypassedStopsTests {
         _ = try commit("staff: plan in A, B -> on")
         try self.admin.run("segment add blocked ana")
         let outcome = try commit(rule)
-        #expect((outcome.status != 0) == answer.contains("behind"), "\(outcome.error)")
+        #expect((outcome.status == 0) == answer.isEmpty, "\(outcome.error)")
         #expect(answer.isEmpty ? !outcome.error.contains("ahead") : outcome.error.contains(answer))
     }
 

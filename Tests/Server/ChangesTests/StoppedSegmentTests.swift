@@ -189,7 +189,7 @@ struct StoppedSegmentTests {
         try self.bob.run("flag off pay --segment all")
         #expect(
             try self.refusal(Self.moved + parent, "rollout_percentage: 100").contains(
-                "(segment all)"
+                #""u2", because they leave segment all"#
             )
         )
     }
@@ -240,5 +240,21 @@ struct StoppedSegmentTests {
         if ends { try self.bob.run("flag remove-exception pay --plan PRO") }
         #expect(try self.gets("u1", after: 1) == ends)
         #expect(try self.admin.run("evaluate pay --user u --plan FREE")["value"] == true)
+    }
+
+    @Test func itStopsTheFilesThatWouldMoveAMemberOfANestedSegment() throws {
+        let parent = ", {key: all, rules: ['segment a']}"
+        try self.commit(Self.before + parent, "rollout_percentage: 100")
+        try self.commit(Self.moved + parent, "rollout_percentage: 100", "--at 1h")
+        #expect(try self.bob.command("flag off pay --segment all").error.contains("this stops"))
+        #expect(try !self.gets("u2", after: 1))
+    }
+
+    @Test func anUndoTakesNoMemberOutOfANestedSegment() throws {
+        let parent = ", {key: all, rules: ['segment b']}"
+        try self.commit(Self.before + parent, "rollout_percentage: 100")
+        let id = try self.commit(Self.moved + parent, "rollout_percentage: 100")["change_set"]
+        try self.bob.run("flag off pay --segment all")
+        #expect(try self.admin.refusal("undo \(id) --yes").contains(#"has kept "u2""#))
     }
 }

@@ -9,6 +9,8 @@ struct ListGuard {
     private let changes: [ChangedObject: [Alteration]]
     /// For each flag, the changed segments that it uses; `nil` until a set has needed them.
     private var segments: [ChangedObject: [ChangedObject]]?
+    /// The results of `reachesRollout` so far.
+    private var rollouts: [ChangedObject: Bool] = [:]
 
     init(by changes: [ChangedObject: [Alteration]], in store: FlagStore) {
         (self.store, self.changes) = (store, changes.filter { $0.key.kind == .segment })
@@ -25,7 +27,11 @@ struct ListGuard {
         let owner = stored.set.organization
         let used = self.segments ?? self.usedSegments(in: owner)
         self.segments = used
-        let flags = self.flags(among: used, changedBy: claims, of: owner)
+        var flags = self.flags(among: used, changedBy: claims, of: owner)
+        for (object, claim) in isByHand ? [:] : claims.objects
+        where claim.stated.contains(.rollout) && self.reachesRollout(object, of: owner) {
+            flags.insert(object)
+        }
         guard !flags.isEmpty else { return nil }
         let parts = Dictionary(
             grouping: stored.parts.filter { flags.contains($0.object) },
@@ -57,10 +63,9 @@ struct ListGuard {
                 guard !conflict.isBeyondMergeLimit else { return conflict }
                 let read = after.readCount
                 let result = flag.stating(parts[object] ?? [], of: stored.set)
-                for bypass in SegmentBypass.all(from: old, to: SegmentReach(of: result, in: after))
-                where bypass.key == segment.subject
-                    && (!isByHand || bypass.lead?.hasNewRule == false)
-                {
+                let all = SegmentBypass.all(from: old, to: SegmentReach(of: result, in: after))
+                for bypass in isByHand ? all.compactMap(\.byName) : all
+                where bypass.key == segment.subject {
                     if difference.isPassed(
                         by: bypass,
                         in: after,
@@ -74,6 +79,20 @@ struct ListGuard {
             }
         }
         return nil
+    }
+
+    /// Whether the members of a changed segment that stops a flag go on to its rollout.
+    private mutating func reachesRollout(_ object: ChangedObject, of owner: String) -> Bool {
+        if let known = self.rollouts[object] { return known }
+        let place = EnvironmentID(organization: owner, environment: object.environment)
+        guard let segments = self.segments?[object],
+            let flag = self.store.flag(place, FlagKey(object.subject))?.flag
+        else { return false }
+        let index = self.store.segments(of: place)
+        let keys = SegmentReach(of: flag, in: index).stopping.intersection(segments.map(\.subject))
+        let reaches = keys.contains { SegmentBlock(of: $0, in: flag, index).reachesRollout }
+        self.rollouts[object] = reaches
+        return reaches
     }
 
     private func usedSegments(in owner: String) -> [ChangedObject: [ChangedObject]] {
@@ -113,6 +132,6 @@ extension FlagStore {
         after stored: StoredChangeSet
     ) -> SegmentIndex {
         let stated = stored.parts.filter { $0.place == place }.compactMap(\.command.statedSegment)
-        return SegmentIndex { self.segment(place, $0) }.with(stated)
+        return self.segments(of: place).with(stated)
     }
 }

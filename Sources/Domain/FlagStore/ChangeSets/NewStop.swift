@@ -67,13 +67,16 @@ struct NewStop {
         in store: FlagStore,
         _ budget: inout MergeBudget
     ) -> Bool {
+        guard stored.set.isCopy else { return false }
         let name = self.object.environment
-        let keys = self.segments.filter {
-            claims.objects[ChangedObject(.segment, $0, in: name)] != nil
-        }
-        guard stored.set.isCopy, !keys.isEmpty else { return false }
-        guard budget.spend(on: self.after) else { return true }
         let place = EnvironmentID(organization: stored.set.organization, environment: name)
+        let keys = self.segments.filter {
+            store.segments(of: place).keys(within: $0).contains {
+                claims.objects[ChangedObject(.segment, $0, in: name)] != nil
+            }
+        }
+        guard !keys.isEmpty else { return false }
+        guard budget.spend(on: self.after) else { return true }
         let index = store.segments(of: place, after: stored)
         let old = SegmentReach(of: self.after, in: index.base)
         let new = SegmentReach(of: self.result(of: stored), in: index)

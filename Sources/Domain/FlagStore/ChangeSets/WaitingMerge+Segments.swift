@@ -30,8 +30,18 @@ extension WaitingMerge {
     }
 
     /// The further parts of a later replacement, which remove the IDs that an earlier one has added.
-    mutating func removals(by patch: SegmentPatch, after changes: [Alteration]) -> [ChangePart] {
-        guard self.isReplacement, patch.isExclusive, self.budget.spend(on: patch) else { return [] }
+    mutating func removals(
+        by patch: SegmentPatch,
+        after changes: [Alteration],
+        _ conflicts: inout [ChangeConflict]
+    ) -> [ChangePart] {
+        guard self.isReplacement, patch.isExclusive else { return [] }
+        guard self.budget.spend(on: patch) else {
+            var conflict = changes.conflict
+            conflict.isBeyondMergeLimit = true
+            conflicts.append(conflict)
+            return []
+        }
         var rest = SegmentPatch(
             environment: patch.environment,
             key: patch.key,

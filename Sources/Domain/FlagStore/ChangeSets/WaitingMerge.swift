@@ -61,7 +61,7 @@ struct WaitingMerge: Sendable {
             if let patch = SegmentPatch(parts) {
                 merged[object] =
                     keepsPatch
-                    ? parts + self.removals(by: patch, after: changes)
+                    ? parts + self.removals(by: patch, after: changes, &conflicts)
                     : self.parts(parts, of: patch, after: changes, &conflicts)
                 continue
             }

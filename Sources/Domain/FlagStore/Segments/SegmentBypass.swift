@@ -25,8 +25,8 @@ package struct SegmentBypass: Hashable {
     /// Whether the flag no longer names it in that role.
     package let isDropped: Bool
     /// What is newly ahead of it, if it stops the flag and is not dropped.
-    package private(set) var lead: SegmentReach.Lead?
-    /// The other segments in its role; for stops only those behind no new rule, each with the IDs that are newly ahead of it.
+    package private(set) var lead: SegmentLead?
+    /// The other segments in its role; for stops only those that no group passes, each with the IDs that are newly ahead of it.
     private var others: [String: Set<Value>] = [:]
     /// The segments that were in its role.
     private let old: Set<String>
@@ -48,7 +48,8 @@ package struct SegmentBypass: Hashable {
         (self.old, self.new) = (old, all.subtracting(old))
         self.successors = self.new.union(all.filter { $0 != key && after.segments.isChanged($0) })
         self.isForAll = after.flag.rollout == .all && after.flag.rolloutAudience.isEverybody
-        if isStop, !self.isDropped { self.lead = after.lead(over: key, replacing: key, of: before) }
+        let lead = { SegmentLead(over: $0, in: after, replacing: key, in: before) }
+        if isStop, !self.isDropped { self.lead = lead(key) }
         if !isStop, let field = before.segments[key]?.field,
             after.flag.definition != before.flag.definition
         {
@@ -61,8 +62,8 @@ package struct SegmentBypass: Hashable {
             )
         }
         for other in all where other != key && (self.isDropped || self.lead?.isEmpty == false) {
-            let lead = isStop ? after.lead(over: other, replacing: key, of: before) : .init()
-            if !lead.hasNewRule { self.others[other] = lead.ids }
+            let own = isStop ? lead(other) : nil
+            if own?.cause == nil { self.others[other] = own?.ids ?? [] }
         }
     }
 
@@ -74,6 +75,13 @@ package struct SegmentBypass: Hashable {
         return roles.map { SegmentBypass($0, isStop: $1, from: before, to: after) }.filter {
             !$0.successors.isEmpty || !$0.named.isEmpty || $0.isDropped || $0.lead?.isEmpty == false
         }
+    }
+
+    /// The same for the IDs that a flag names ahead of a segment that still stops it; `nil` for other segments.
+    package var byName: SegmentBypass? {
+        var bypass = self
+        bypass.lead = self.lead?.certain
+        return bypass.lead == nil ? nil : bypass
     }
 
     /// The entries whose edit it would take back, if somebody has made that.
@@ -105,7 +113,7 @@ package struct SegmentBypass: Hashable {
         case .added, .addedRule:
             guard self.isStop || edit == .added && self.isReplaced(in: after) else { return [] }
             var open = entries
-            if let lead = self.lead, !lead.hasNewRule { open.formIntersection(lead.ids) }
+            if let lead = self.lead, lead.cause == nil { open.formIntersection(lead.ids) }
             for (other, named) in self.others where !open.isEmpty {
                 let kept = after.entries(edit.list, of: other)
                 open = open.filter { !kept.contains($0) || named.contains($0) }

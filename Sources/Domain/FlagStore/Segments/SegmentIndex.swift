@@ -14,10 +14,11 @@ package final class SegmentIndex {
     private let changed: Set<String>
     private var sets: [List: [String: Set<Value>]] = [:]
     private var newIDs: [String: Set<Value>] = [:]
+    private var formerIDs: [String: Set<Value>] = [:]
     private var newMembers: [[Set<String>]: Set<Value>] = [:]
     private var count = 0
 
-    package init(_ lookup: @escaping (String) -> Segment?) {
+    fileprivate init(_ lookup: @escaping (String) -> Segment?) {
         (self.lookup, self.original, self.changed) = (lookup, nil, [])
     }
 
@@ -46,7 +47,22 @@ package final class SegmentIndex {
 
     /// Whether its members are the IDs of a field that it includes, and nobody else.
     func isList(_ key: String, of field: String) -> Bool {
-        self[key].map { $0.field == field && $0.joined(with: []).rules.isEmpty } ?? false
+        self[key]?.field == field && self.rules(of: key).isEmpty
+    }
+
+    /// The rules of a segment, without the one that names its parts.
+    package func rules(of key: String) -> [[Clause]] { self[key]?.joined(with: []).rules ?? [] }
+
+    /// A segment, and those from which its rules take members.
+    func keys(within key: String) -> Set<String> {
+        var (keys, open): (Set<String>, _) = ([key], [key])
+        while let next = open.popLast() {
+            let named = self.rules(of: next).joined().filter {
+                $0.comparison == .segment && !$0.isNegated
+            }
+            open += named.flatMap(\.texts).filter { keys.insert($0).inserted }
+        }
+        return keys
     }
 
     /// The entries of a whole segment.
@@ -54,7 +70,7 @@ package final class SegmentIndex {
         if let known = self.sets[list]?[key] { return known }
         guard let root = self[key] else { return [] }
         var bare = SegmentDefinition(key: key)
-        bare.rules = root.joined(with: []).rules
+        bare.rules = self.rules(of: key)
         let entries =
             switch list {
             case .excluded: root.excluded.map(Value.string)
@@ -78,6 +94,14 @@ package final class SegmentIndex {
         return ids
     }
 
+    /// Those that only its base has.
+    package func ids(leaving key: String) -> Set<Value> {
+        guard self.isChanged(key) else { return [] }
+        let ids = self.formerIDs[key] ?? self.base.ids(of: key).subtracting(self.ids(of: key))
+        self.formerIDs[key] = ids
+        return ids
+    }
+
     /// Whether a whole segment includes an ID, and does not exclude it.
     package func lists(_ id: Value, in key: String) -> Bool {
         self.ids(of: key).contains(id) && !self.entries(.excluded, of: key).contains(id)
@@ -93,5 +117,12 @@ package final class SegmentIndex {
         for key in old where !ids.isEmpty { ids.subtract(self.base.ids(of: key)) }
         self.newMembers[[keys, old]] = ids
         return ids
+    }
+}
+
+extension FlagStore {
+    /// The segments of an environment.
+    package func segments(of place: EnvironmentID) -> SegmentIndex {
+        SegmentIndex { self.segment(place, $0) }
     }
 }

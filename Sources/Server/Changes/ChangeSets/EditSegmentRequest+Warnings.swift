@@ -80,7 +80,7 @@ extension FlagStore {
         guard ids.count > patch.added.count else { return [] }
         let (place, key) = (patch.environment, patch.key)
         let known = IDSet(ids).values.subtracting(IDSet(patch.added).values)
-        let segments = SegmentIndex { self.segment(place, $0) }
+        let segments = self.segments(of: place)
         let names = self.flags(reachedFrom: [.segment(key)], in: place).prefix(
             ChangeImpact.flagsMax
         )

@@ -140,7 +140,7 @@ extension PlanningContext {
         guard !flag.targeting.segmentKeys.isEmpty, self.store.hasWaitingChanges(in: owner) else {
             return []
         }
-        let lists = SegmentReach(of: flag, in: SegmentIndex { self.store.segment(place, $0) })
+        let lists = SegmentReach(of: flag, in: self.store.segments(of: place))
             .giving
         let (schedules, proposals) = self.waitingSets(
             of: owner,

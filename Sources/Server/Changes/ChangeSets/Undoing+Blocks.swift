@@ -15,7 +15,7 @@ extension Undoing {
         let lists = writes.map(\.part).filter { $0.object.kind == .segment }
         for place in Set(lists.compactMap(\.place)).union(self.reverted.keys).sorted() {
             let stated = lists.filter { $0.place == place }.compactMap(\.command.statedSegment)
-            let index = SegmentIndex { store.segment(place, $0) }.with(stated)
+            let index = store.segments(of: place).with(stated)
             let flags = self.reverted[place] ?? [:]
             let users = store.flags(reachedFrom: stated.map { .segment($0.key) }, in: place)
             lazy var stops = store.stops(in: self.organization)
@@ -65,8 +65,8 @@ extension Undoing {
                 .removed,
                 of: bypass.entries(.removed, in: index).union(bypass.named.subtracting(members))
             )
-        } else if !bypass.isDropped, bypass.lead?.hasNewRule != true {
-            search.add(.added, of: bypass.entries(.added, in: index))
+        } else if let named = bypass.byName {
+            search.add(.added, of: named.entries(.added, in: index))
         }
         try search.read(self.ledger, of: self.organization, at: self.context.store.applied)
         return Set(search.found.values.flatMap(\.entries))

@@ -128,11 +128,12 @@ extension ApplyRequest: ChangeSetRequest {
             }
             let rest = self.differences.compactMap { $0.leaving(causes[$0.object] ?? [:]) }
             let time = try ScheduledTime(self.terms.at, of: owner, in: planning)?.time
+            let edits = { EnvironmentEdit.all(by: $0, of: owner, in: planning.store) }
             let failure =
-                found.failure(of: written, of: owner, in: planning.store)
+                found.failure(of: edits(written))
                 ?? LaunchLimits(in: self.differences, of: owner, in: planning)
                 .failure(of: rest, at: time, held: causes.shown, found.awaited)
-                ?? ScheduledGains.failure(of: rest, of: owner, at: time, in: planning)
+                ?? ScheduledGains.failure(of: edits(rest), of: owner, at: time, in: planning)
             try Status.declaring { () throws(FileFailure) in if let failure { throw failure } }
             answer.warnings = found.warnings(aboutWriting: Set(rest.map(\.object.shown)))
             answer.drift = FileDrift.list(causes, of: owner)

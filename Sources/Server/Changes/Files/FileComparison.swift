@@ -75,16 +75,14 @@ struct FileComparison: Sendable {
         self.plan = plan
         let time = try ScheduledTime(plan.request.terms.at, of: all.owner, in: context)?.time
         let undone = causes.mapValues { $0.filter(\.value.isRollback) }.filter { !$1.isEmpty }
+        lazy var written = plan.steps.flatMap(\.stored).map(\.change)
+        lazy var edits = EnvironmentEdit.all(by: written, of: all.owner, in: context.store)
         self.bypass =
-            source?.repetitionFailure ?? protected.failure(
-                of: plan.steps.flatMap(\.stored).map(\.change),
-                of: all.owner,
-                in: context.store
-            )
+            source?.repetitionFailure ?? protected.failure(of: edits)
             ?? LaunchLimits(in: all.changes, of: all.owner, in: context)
             .failure(of: plan.steps.map(\.change), at: time, held: undone, found.awaited)
             ?? ScheduledGains.failure(
-                of: plan.request.overwrites ? [] : plan.steps.flatMap(\.stored).map(\.change),
+                of: plan.request.overwrites ? [] : edits,
                 of: all.owner,
                 at: time,
                 in: context
@@ -106,7 +104,7 @@ struct FileComparison: Sendable {
         )
         if let source, !plan.request.overwrites {
             self.withdrawn = WithdrawnIDs(
-                by: plan.steps.flatMap(\.stored).map(\.change),
+                by: written,
                 from: source.name,
                 of: all.owner,
                 in: context.store

@@ -26,7 +26,7 @@ struct Launch {
         else { return nil }
         let place = EnvironmentID(organization: owner, environment: change.object.environment)
         (self.object, self.place, self.result) = (change.object, place, new)
-        self.blocklists = SegmentReach(of: new, in: SegmentIndex { store.segment(place, $0) })
+        self.blocklists = SegmentReach(of: new, in: store.segments(of: place))
             .stopping.sorted().map { ChangedObject(.segment, $0, in: place.environment) }
     }
 }

@@ -131,12 +131,8 @@ struct Protection: Sendable {
         return rest
     }
 
-    /// The refusal of changes after which a flag passes the stops of a segment or a rule; `nil` if there is none.
-    func failure(
-        of changes: @autoclosure () -> [ObjectChange],
-        of organization: String,
-        in store: FlagStore
-    ) -> FileFailure? {
+    /// The refusal of edits after which a flag passes the stops of a segment or a rule; `nil` if there is none.
+    func failure(of edits: @autoclosure () -> [EnvironmentEdit]) -> FileFailure? {
         let searches = self.segments.values + self.passed
         let rules = StoppedRules(
             made: self.stops.mapValues { ($0.rules.map(\.rule), $0.other) }.filter {
@@ -145,15 +141,9 @@ struct Protection: Sendable {
             scheduled: self.laterStops
         )
         let hasLists = !searches.isEmpty || !self.lists.isEmpty
-        guard hasLists || !rules.isEmpty, case let all = changes() else { return nil }
-        let passed =
-            hasLists
-            ? BypassedStops(by: all, of: organization, in: store).failure(
-                for: searches,
-                scheduled: self.lists
-            )
-            : nil
-        return passed ?? rules.failure(of: all, of: organization, in: store)
+        guard hasLists || !rules.isEmpty, case let all = edits() else { return nil }
+        return BypassedStops(in: hasLists ? all : []).failure(for: searches, scheduled: self.lists)
+            ?? all.lazy.compactMap(rules.failure).first
     }
 
     /// Gives a segment the IDs and rules that keep a flag from somebody, and leaves out its scheduled edits; returns the causes of those differences.

@@ -9,9 +9,7 @@ internal import Service
 extension Promotion {
     /// The segments of the target whose history `checkBlocklists` can need.
     var guardedSegments: Set<ChangedObject> {
-        let index = SegmentIndex { [store = self.context.store, place = self.target] in
-            store.segment(place, $0)
-        }
+        let index = self.context.store.segments(of: self.target)
         let used = self.changed.map { SegmentReach(of: $0.flag, in: index) }.flatMap {
             $0.stopping.union($0.giving)
         }
@@ -29,8 +27,8 @@ extension Promotion {
     ///   - earlier: the schedules before it, as far as they change its segments.
     func checkBlocklists(at time: Timestamp?, after earlier: ScheduledHistory) throws(Status) {
         let store = self.context.store
-        let source = SegmentIndex { [place = self.source] in store.segment(place, $0) }
-        let after = SegmentIndex { [place = self.target] in store.segment(place, $0) }.with(
+        let source = store.segments(of: self.source)
+        let after = store.segments(of: self.target).with(
             self.draft.writes.compactMap {
                 if case .putSegment(_, let segment) = $0.command { segment } else { nil }
             }
@@ -69,7 +67,7 @@ extension Promotion {
                 }
                 guard let ids = passed.names else { continue }
                 let message: Phrase =
-                    bypass.lead?.hasNewRule == true ? .promotionGoesAhead : .promotionPassesBlock
+                    bypass.lead?.cause != nil ? .promotionGoesAhead : .promotionPassesBlock
                 throw Status(
                     Refusal(
                         code: .illegalTransition,

@@ -25,7 +25,8 @@ struct BypassSearches: Sendable {
         in context: PlanningContext
     ) {
         let store = context.store
-        let passages = BypassedStops(by: differences, of: owner, in: store).passages
+        let edits = EnvironmentEdit.all(by: differences, of: owner, in: store)
+        let passages = BypassedStops(in: edits).passages
         let hasSource = !request.sourceName.isEmpty
         let removed = Set(differences.filter { $0.after == .null }.map(\.object))
         lazy var records = SourceRecords(of: owner, in: store)

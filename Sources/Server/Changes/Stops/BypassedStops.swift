@@ -11,15 +11,19 @@ internal import Merging
 struct BypassedStops {
     /// A segment that a flag can pass.
     struct Passage {
-        let segment: ChangedObject
         /// The change of the flag, or else one of a segment.
         let change: ObjectChange
         let bypass: SegmentBypass
         /// The first flag that passes it in this way.
         fileprivate let flag: FlagKey
-        fileprivate let place: EnvironmentID
+        fileprivate let files: EnvironmentEdit
+
+        var segment: ChangedObject {
+            ChangedObject(.segment, self.bypass.key, in: self.files.place.environment)
+        }
+
         /// The segments after the files.
-        fileprivate let after: SegmentIndex
+        fileprivate var after: SegmentIndex { self.files.segments }
 
         /// The entries whose edit it would take back, if a person has made that.
         func entries(_ edit: SegmentBypass.Edit) -> Set<Value> {
@@ -30,7 +34,7 @@ struct BypassedStops {
         var created: [ChangedObject] {
             let keys = self.bypass.isDropped ? self.bypass.new.sorted() : []
             return keys.filter { self.after.base[$0] == nil }.map {
-                ChangedObject(.segment, $0, in: self.place.environment)
+                ChangedObject(.segment, $0, in: self.files.place.environment)
             }
         }
 
@@ -60,51 +64,21 @@ struct BypassedStops {
 
     private(set) var passages: [Passage] = []
 
-    /// - Parameter changes: those of stored objects that the files make.
-    init(by changes: [ObjectChange], of organization: String, in store: FlagStore) {
-        let served = changes.filter { [.flag, .segment].contains($0.object.kind) }
-        let places = Dictionary(grouping: served, by: \.object.environment)
-        for (name, own) in places.sorted(by: { $0.key < $1.key }) {
-            self.add(own, in: EnvironmentID(organization: organization, environment: name), store)
-        }
-    }
+    init(in edits: [EnvironmentEdit]) { for edit in edits { self.add(edit) } }
 
-    private mutating func add(
-        _ changes: [ObjectChange],
-        in place: EnvironmentID,
-        _ store: FlagStore
-    ) {
-        let segments = changes.filter { $0.object.kind == .segment }
-        let flags = Dictionary(
-            changes.filter { $0.object.kind == .flag }.map { (FlagKey($0.object.subject), $0) }
-        ) { $1 }
-        let users = store.flags(
-            reachedFrom: segments.map { .segment($0.object.subject) },
-            in: place
-        )
-        let before = SegmentIndex { store.segment(place, $0) }
-        lazy var after = before.with(
-            segments.compactMap { try? SegmentDefinition(document: $0.after) }
-        )
+    private mutating func add(_ edit: EnvironmentEdit) {
         var known: Set<SegmentBypass> = []
-        for key in Set(flags.keys).union(users).sorted() {
-            guard let flag = store.flag(place, key)?.flag, !flag.targeting.segmentKeys.isEmpty,
-                let change = flags[key] ?? segments.first, flags[key]?.after != .null
+        for key in edit.reached.sorted()
+        where edit.store.flag(edit.place, key)?.flag.targeting.segmentKeys.isEmpty == false {
+            guard let flag = edit.versions(of: key),
+                let change = edit.flags[key] ?? edit.lists.first
             else { continue }
-            let result = flags[key].flatMap { try? FlagDefinition(document: $0.after) }
             for bypass in SegmentBypass.all(
-                from: SegmentReach(of: flag, in: before),
-                to: SegmentReach(of: result.map(flag.with) ?? flag, in: after)
+                from: SegmentReach(of: flag.stored, in: edit.segments.base),
+                to: SegmentReach(of: flag.after, in: edit.segments)
             ) where known.insert(bypass).inserted {
                 self.passages.append(
-                    Passage(
-                        segment: ChangedObject(.segment, bypass.key, in: place.environment),
-                        change: change,
-                        bypass: bypass,
-                        flag: key,
-                        place: place,
-                        after: after
-                    )
+                    Passage(change: change, bypass: bypass, flag: key, files: edit)
                 )
             }
         }
@@ -185,22 +159,28 @@ extension BypassedStops.Passage {
     }
 
     private func opening(_ edit: SegmentBypass.Edit) -> String {
-        let lead = edit == .removed ? nil : self.bypass.lead
         let cause =
-            lead?.isNarrower == true
-            ? "a narrower rule for its segment" : "a new rule or company ahead"
-        return "nothing was changed: with these files, flag \(self.flag) in \(self.place) "
-            + (lead?.hasNewRule == true ? "has \(cause), and might" : "would")
+            switch edit == .removed ? nil : self.bypass.lead?.cause {
+            case .attribute: "has a segment with another attribute, and might"
+            case .narrower: "has a narrower rule for its segment, and might"
+            case .group: "has more users ahead of its segment, and might"
+            case .rollout: "has a larger rollout, which its segment does not limit, and might"
+            case nil: "would"
+            }
+        return "\(self.files.refusal(for: self.flag)) \(cause)"
     }
 
-    /// The advice if the files only put users ahead of the segment.
+    /// The advice if the segment still stops the flag.
     private func reordering(_ edit: SegmentBypass.Edit) -> String? {
         guard let lead = self.bypass.lead, edit != .removed else { return nil }
-        guard !lead.isNarrower else {
-            return "turn the flag off for it by name, and take it out of the segment"
+        let key = self.bypass.key
+        return switch lead.cause {
+        case .attribute, .narrower:
+            "turn the flag off for it by name, and take it out of the segment"
+        case .group:
+            "begin its rules with 'segment \(key) -> off', and give companies the flag by rules behind that"
+        case .rollout: "begin its rules with 'segment \(key) -> off'"
+        case nil: "neither name it ahead of segment \(key), nor exclude it there"
         }
-        return (lead.hasNewRule ? "put the new rule behind that of" : "name it nowhere ahead of")
-            + " segment \(self.bypass.key)"
-            + (lead.hasNewRule ? ", and state a company as such a rule" : "")
     }
 }

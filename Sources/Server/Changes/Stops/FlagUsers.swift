@@ -39,7 +39,7 @@ struct FlagUsers {
         }
         for share in [RolloutPercentage.none, .all] {
             for key in self.keys(at: share) {
-                for rule in segments[key]?.joined(with: []).rules ?? [] {
+                for rule in segments.rules(of: key) {
                     self.add(rule, at: share)
                 }
             }

@@ -35,7 +35,7 @@ struct ListWarnings {
             let lists = ListWarnings(
                 place: place,
                 store: after,
-                segments: SegmentIndex { before.segment(place, $0) }.with(own.segments),
+                segments: before.segments(of: place).with(own.segments),
                 changed: own.segments,
                 flags: own.flags.sorted().compactMap { before.flag(place, $0)?.flag }
             )
@@ -181,7 +181,10 @@ struct ListWarnings {
     private func bypasses(countingDoubts: Bool) -> [Phrase] {
         var known: Set<SegmentBypass> = []
         return self.flags.flatMap { flag -> [Phrase] in
-            guard flag.isServing, let reach = self.reach(of: flag.key) else { return [] }
+            // Another off variation gives its segments other roles, and their members the same values.
+            guard flag.isServing, let reach = self.reach(of: flag.key),
+                self.store.flag(self.place, flag.key)?.flag.offVariation == flag.offVariation
+            else { return [] }
             let all = SegmentBypass.all(from: .init(of: flag, in: self.segments.base), to: reach)
             return all.filter { known.insert($0).inserted }.flatMap {
                 self.warnings(about: $0, of: flag.key, countingDoubts: countingDoubts)
@@ -197,9 +200,9 @@ struct ListWarnings {
         -> [Phrase]
     {
         let key = bypass.key
-        if let lead = bypass.lead, lead.hasNewRule || lead.ids.isEmpty {
-            guard !lead.isNarrower else { return [.narrowsStop(flag, key)] }
-            let isMore = lead.hasNewRule || lead.hasMoreUsers && countingDoubts
+        if let lead = bypass.lead, lead.cause != nil || lead.ids.isEmpty {
+            guard lead.cause != .narrower else { return [.narrowsStop(flag, key)] }
+            let isMore = lead.cause != nil || lead.hasMoreUsers && countingDoubts
             return isMore ? [.moreUsersAhead(flag, key)] : []
         }
         let lost = bypass.entries(.added, in: self.segments).names.map {

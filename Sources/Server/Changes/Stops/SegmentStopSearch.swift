@@ -49,7 +49,7 @@ struct SegmentStopSearch: Sendable {
         let whole = present.wholeKey
         let live = store.flags(reachedFrom: [.segment(whole)], in: place)
             .filter { archived[$0] == nil }.compactMap { store.flag(place, $0)?.flag }
-        let index = SegmentIndex { store.segment(place, $0) }
+        let index = store.segments(of: place)
         let reaches = (live + archived.values).lazy.map { SegmentReach(of: $0, in: index) }
         let isStop = reaches.contains { $0.stopping.contains(whole) }
         if !isStop { self.open = self.open.filter { $0.key == .excluded } }

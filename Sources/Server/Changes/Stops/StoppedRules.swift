@@ -17,41 +17,23 @@ struct StoppedRules {
 
     var isEmpty: Bool { self.made.isEmpty && self.scheduled.isEmpty }
 
-    /// The refusal of changes of stored objects that move users to the other side of one; `nil` if they move nobody.
-    func failure(of changes: [ObjectChange], of owner: String, in store: FlagStore) -> FileFailure?
-    {
-        let flags = Dictionary(
-            grouping: Set(self.made.keys).union(self.scheduled.keys),
-            by: \.environment
-        )
-        for (name, objects) in flags.sorted(by: { $0.key < $1.key }) {
-            let place = EnvironmentID(organization: owner, environment: name)
-            let own = changes.filter { $0.object.environment == name }
-            let lists = own.filter { $0.object.kind == .segment }
-            let results = Dictionary(own.map { ($0.object, $0) }) { $1 }
-            let users = Set(
-                store.flags(reachedFrom: lists.map { .segment($0.object.subject) }, in: place)
-            )
-            let index = SegmentIndex { store.segment(place, $0) }
-                .with(lists.compactMap { try? SegmentDefinition(document: $0.after) })
-            for object in objects.sorted(by: { $0.subject < $1.subject }) {
-                let (key, change) = (FlagKey(object.subject), results[object])
-                guard change != nil || users.contains(key) || self.scheduled[object] != nil,
-                    change?.after != .null, let flag = store.flag(place, key)?.flag
-                else { continue }
-                let versions = [change?.before, change?.after].map {
-                    $0.flatMap { try? FlagDefinition(document: $0) }.map(flag.with) ?? flag
-                }
-                let name = "nothing was changed: with these files, flag \(key) in \(place)"
-                if let (cause, advice) = self.passage(
+    /// The refusal of an edit that moves users to the other side of one; `nil` if it moves nobody.
+    func failure(of edit: EnvironmentEdit) -> FileFailure? {
+        let objects = Set(self.made.keys).union(self.scheduled.keys).filter {
+            $0.environment == edit.place.environment
+        }
+        for object in objects.sorted(by: { $0.subject < $1.subject }) {
+            let key = FlagKey(object.subject)
+            guard edit.reached.contains(key) || self.scheduled[object] != nil,
+                let flag = edit.versions(of: key),
+                let (cause, advice) = self.passage(
                     of: object,
-                    from: versions[0],
-                    to: versions[1],
-                    index
-                ) {
-                    return .conflict("\(name) \(cause)", next: advice)
-                }
-            }
+                    from: flag.before,
+                    to: flag.after,
+                    edit.segments
+                )
+            else { continue }
+            return .conflict("\(edit.refusal(for: key)) \(cause)", next: advice)
         }
         return nil
     }

@@ -82,7 +82,7 @@ struct WithdrawnIDs: Sendable {
         for (place, edits) in Dictionary(grouping: self.edits, by: \.place).sorted(by: {
             $0.key < $1.key
         }) {
-            let segments = SegmentIndex { store.segment(place, $0) }.with(
+            let segments = store.segments(of: place).with(
                 self.segments[place.environment] ?? []
             )
             for edit in edits {

@@ -21,7 +21,7 @@ struct WithdrawnMembers: Sendable {
         let listed = [self.start, self.result].map {
             Set($0.rules.joined().filter { $0.listedField == self.start.field }.flatMap(\.values))
         }
-        let index = SegmentIndex { store.segment(place, $0) }
+        let index = store.segments(of: place)
         let returning = listed[1].subtracting(listed[0]).filter {
             self.sent.contains($0, in: ObjectFields.included) && !index.ids(of: key).contains($0)
         }

@@ -17,7 +17,7 @@ extension PlanningContext {
             switches.filter { $0.listedLevel == .company }.flatMap(\.group.condition[0].values)
         )
         guard !named.isEmpty, !flag.targeting.segmentKeys.isEmpty else { return }
-        let index = SegmentIndex { self.store.segment(place, $0) }
+        let index = self.store.segments(of: place)
         let reach = SegmentReach(of: flag, in: index)
         let stops = FlagRanking(flag).rows.filter(\.isStop).compactMap(\.own?.rule.clauses)
         for key in stops.filter({ $0.count == 1 && !$0[0].isNegated }).flatMap(\.segmentKeys)

@@ -1,0 +1,120 @@
+internal import BanderaReleases
+internal import Flags
+internal import Merging
+
+/// A flag as the members of a segment that stops it meet it, whether its rules name that segment, negate it or nest it.
+struct SegmentBlock {
+    /// A rule that can give the flag to a member, or its rollout.
+    struct Giver {
+        /// `nil` for the rollout.
+        let rule: Rule?
+        let clauses: [Clause]
+        let share: RolloutPercentage
+        /// The conditions of the members who are stopped before it.
+        let behind: [[Clause]]
+
+        /// Whether it gives the flag to every member to whom another does, as long as their segments stay.
+        func covers(_ other: Giver) -> Bool {
+            self.share >= other.share && other.clauses.implies(self.clauses)
+                && self.behind.allSatisfy { other.behind.contains(where: $0.implies) }
+        }
+    }
+
+    /// Bounds the conditions that are told apart for one segment.
+    private static let limitsMax = 16
+
+    let key: String
+    /// The members who are stopped meet one of these conditions.
+    private(set) var limits: [[Clause]] = []
+    /// What they can reach nevertheless.
+    private(set) var ahead: [Giver] = []
+    /// Whether no rule stops them all, so that they go on to the rollout.
+    private(set) var reachesRollout = false
+    private let segments: SegmentIndex
+    /// For each segment so far, the conditions under which a member is in it.
+    private var entrances: [String: [[Clause]]]
+    /// For each segment so far, whether no member is in it.
+    private var closed: [String: Bool] = [:]
+
+    init(of key: String, in flag: Flag, _ segments: SegmentIndex) {
+        (self.key, self.segments, self.entrances) = (key, segments, [key: [[]]])
+        var (stopped, isNegated) = (0, false)
+        for rule in flag.targeting.rules where self.limits.last != [] {
+            let share = flag.share(of: rule.serve)
+            if share == .none {
+                let limits = self.limits(of: rule.clauses)
+                self.limits += limits.contains([]) ? [[]] : limits
+                if !limits.isEmpty { stopped = self.ahead.count }
+            } else if self.excludesMembers(rule.clauses) {
+                isNegated = true
+            } else {
+                self.ahead.append(
+                    Giver(rule: rule, clauses: rule.clauses, share: share, behind: self.limits)
+                )
+            }
+        }
+        guard self.limits.isEmpty || isNegated && self.limits.last != [] else {
+            self.ahead.removeLast(self.ahead.count - stopped)
+            return
+        }
+        self.reachesRollout = true
+        let groups = FlagGroups(flag)
+        let condition = groups.reachesRollout ? groups.main.condition : []
+        if flag.rollout > .none {
+            self.ahead.append(
+                Giver(rule: nil, clauses: condition, share: flag.rollout, behind: self.limits)
+            )
+        }
+        self.limits = [[]]
+    }
+
+    /// The segment, and those through which it stops the flag.
+    var path: Set<String> { Set(self.entrances.filter { !$1.isEmpty }.keys) }
+
+    /// Whether no member meets a condition.
+    mutating func excludesMembers(_ condition: [Clause]) -> Bool {
+        condition.contains { $0.comparison == .segment && self.isMet($0) == false }
+    }
+
+    /// What a member must meet besides, to meet a condition by being one.
+    private mutating func limits(of condition: [Clause]) -> [[Clause]] {
+        var limits: [[Clause]] = []
+        for clause in condition where clause.comparison == .segment {
+            let rest = condition.filter { $0 != clause }
+            if self.isMet(clause) == true {
+                limits.append(rest)
+            } else if !clause.isNegated {
+                limits += clause.texts.flatMap { self.entrances(to: $0) }.map { $0 + rest }
+            }
+        }
+        return limits
+    }
+
+    /// Whether all members meet a clause about segments, or none; `nil` if they differ.
+    private mutating func isMet(_ clause: Clause) -> Bool? {
+        if clause.texts.contains(where: { self.entrances(to: $0).contains([]) }) {
+            return !clause.isNegated
+        }
+        return clause.texts.allSatisfy { self.isClosed($0) } ? clause.isNegated : nil
+    }
+
+    private mutating func entrances(to key: String) -> [[Clause]] {
+        if let known = self.entrances[key] { return known }
+        self.entrances[key] = []
+        let all = self.segments.rules(of: key).flatMap { self.limits(of: $0) }
+        let found = all.contains([]) ? [[]] : Array(all.prefix(Self.limitsMax))
+        self.entrances[key] = found
+        return found
+    }
+
+    private mutating func isClosed(_ key: String) -> Bool {
+        if let known = self.closed[key] { return known }
+        self.closed[key] = false
+        let rules = self.segments.rules(of: key)
+        let isClosed =
+            !rules.isEmpty && rules.allSatisfy { self.excludesMembers($0) }
+            && self.segments.ids(of: key).isEmpty
+        self.closed[key] = isClosed
+        return isClosed
+    }
+}

@@ -1,0 +1,175 @@
+internal import BanderaReleases
+package import Flags
+
+/// The members of a segment that stops a flag, who can get it in a new version.
+///
+/// Every way to the flag counts, unless the old version is known to have had it.
+package struct SegmentLead: Hashable {
+    /// Why members can get the flag whom it does not name.
+    package enum Cause: Sendable {
+        /// The segment has another attribute.
+        case attribute
+        /// Its rule has a further limit.
+        case narrower
+        /// A rule, a segment or a list that they reach has a new group of users, such as a company.
+        case group
+        /// They reach a larger rollout.
+        case rollout
+    }
+
+    /// Those who are named by the segment's attribute.
+    package fileprivate(set) var ids: Set<Value> = []
+    /// `nil` if no others can.
+    package fileprivate(set) var cause: Cause?
+    /// Whether lists that they reach have more single users, who can belong to a member.
+    package fileprivate(set) var hasMoreUsers = false
+
+    /// Whether it is sure to take nobody from the segment.
+    var isEmpty: Bool { self.ids.isEmpty && self.cause == nil && !self.hasMoreUsers }
+
+    /// The members of an earlier version's segment `key` who pass the segment `stop` that has its place.
+    init(over stop: String, in after: SegmentReach, replacing key: String, in before: SegmentReach)
+    {
+        guard let field = before.segments[key]?.field, after.segments[stop]?.field == field else {
+            self.cause = .attribute
+            return
+        }
+        var search = LeadSearch(over: stop, in: after, replacing: key, in: before, field: field)
+        self = search.run()
+    }
+
+    fileprivate init() {}
+
+    /// Without the members who only might get the flag.
+    var certain: SegmentLead {
+        var lead = SegmentLead()
+        lead.ids = self.ids
+        return lead
+    }
+}
+
+private struct LeadSearch {
+    private let before: SegmentReach
+    private let after: SegmentReach
+    private let old: SegmentBlock
+    private var new: SegmentBlock
+    private let field: String
+    private var lead = SegmentLead()
+    /// The segments so far whose new members reach the flag, and those whose former members do.
+    private var seen: [Bool: Set<String>] = [:]
+
+    init(
+        over stop: String,
+        in after: SegmentReach,
+        replacing key: String,
+        in before: SegmentReach,
+        field: String
+    ) {
+        (self.before, self.after, self.field) = (before, after, field)
+        self.old = SegmentBlock(of: key, in: before.flag, before.segments)
+        self.new = SegmentBlock(of: stop, in: after.flag, after.segments)
+    }
+
+    mutating func run() -> SegmentLead {
+        let audience = self.before.flag.audience.clauses
+        if !self.old.limits.allSatisfy({ self.new.limits.contains(where: ($0 + audience).implies) })
+        {
+            self.lead.cause = .narrower
+        }
+        for limit in self.new.limits { self.follow(limit, gains: false) }
+        self.addExclusions()
+        for giver in self.new.ahead where !self.old.limits.allSatisfy(giver.clauses.excludes) {
+            if self.old.ahead.contains(where: { $0.covers(giver) }) {
+                self.follow(giver.clauses, gains: true)
+            } else if let rule = giver.rule {
+                let isList = rule.isMovedList || self.old.ahead.contains { $0.rule?.id == rule.id }
+                self.add(rule.clauses, isList: isList)
+            } else {
+                self.note(.rollout)
+            }
+        }
+        if self.after.flag.targeting != self.before.flag.targeting {
+            let added = self.after.testers.subtracting(self.before.testers)
+            for (field, testers) in Dictionary(grouping: added, by: { $0[0] }) {
+                self.add(Set(testers.map { .string($0[1]) }), of: field)
+            }
+        }
+        return self.lead
+    }
+
+    private mutating func note(_ cause: SegmentLead.Cause) {
+        self.lead.cause = self.lead.cause ?? cause
+    }
+
+    /// Adds those whom the segment, or one around it, newly excludes.
+    private mutating func addExclusions() {
+        let (segments, known) = (self.after.segments, self.old.path)
+        for key in self.new.path.sorted() where segments.isChanged(key) || !known.contains(key) {
+            guard let field = segments[key]?.field else { continue }
+            var ids = segments.entries(.excluded, of: key)
+            for other in known where !ids.isEmpty && segments.base[other]?.field == field {
+                ids.subtract(segments.base.entries(.excluded, of: other))
+            }
+            self.add(ids, of: field)
+        }
+    }
+
+    /// Adds the values of a field that now reach the flag, unless the old version named them ahead too.
+    private mutating func add(_ values: Set<Value>, of field: String, isList: Bool = true) {
+        let new = values.subtracting(self.before.ids(of: field, passing: self.old, among: values))
+        if field == self.field {
+            self.lead.ids.formUnion(new)
+        } else if !new.isEmpty, isList, field == Flag.targetingKeyName {
+            self.lead.hasMoreUsers = true
+        } else if !new.isEmpty {
+            self.note(.group)
+        }
+    }
+
+    /// Adds the users of a condition that the old version lacked.
+    ///
+    /// - Parameter isList: whether it continues a list of users that was ahead already.
+    private mutating func add(_ condition: [Clause], isList: Bool) {
+        let named = condition.compactMap {
+            $0.listedField ?? $0.texts.first.flatMap { self.after.segments[$0]?.field }
+        }
+        for field in [self.field, Flag.targetingKeyName] + named {
+            guard let lists = self.after.lists(limiting: condition, to: field) else { continue }
+            for list in lists { self.add(list, of: field, isList: isList) }
+            return
+        }
+        self.note(.group)
+    }
+
+    /// Adds the users who meet a condition because its segments have changed, or else those who cease to meet it.
+    private mutating func follow(_ condition: [Clause], gains: Bool) {
+        for clause in condition where clause.comparison == .segment {
+            for key in clause.texts where key != self.new.key {
+                self.follow(key, gains: gains != clause.isNegated)
+            }
+        }
+    }
+
+    private mutating func follow(_ key: String, gains: Bool) {
+        let segments = self.after.segments
+        guard self.seen[gains, default: []].insert(key).inserted, let field = segments[key]?.field
+        else { return }
+        let (from, to) = gains ? (segments.base, segments) : (segments, segments.base)
+        if segments.isChanged(key) {
+            guard segments.base[key]?.field == field else { return self.note(.group) }
+            self.add(gains ? segments.ids(joining: key) : segments.ids(leaving: key), of: field)
+            let excluded = from.entries(.excluded, of: key)
+            self.add(excluded.subtracting(to.entries(.excluded, of: key)), of: field)
+        }
+        let known = from.rules(of: key)
+        for rule in to.rules(of: key) where !gains || !self.new.excludesMembers(rule) {
+            if !segments.isChanged(key) || known.contains(where: rule.implies) {
+                self.follow(rule, gains: gains)
+            } else if gains {
+                self.add(rule, isList: true)
+            } else {
+                self.note(.group)
+            }
+        }
+    }
+}
