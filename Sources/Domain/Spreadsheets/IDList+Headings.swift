@@ -8,6 +8,8 @@ extension IDList {
         "org", "organization", "organisation", "organización", "tenant", "workspace", "account",
         "cuenta",
     ]
+    /// Words for a company that can also mean a user.
+    private static let customers = ["customer", "client", "cliente", "team"]
     private static let mail = ["email", "email address", "mail", "correo", "correo electrónico"]
 
     /// Words that head a single column, but choose none in a table.
@@ -49,7 +51,7 @@ extension IDList {
     package static func suggestsCompanies(_ heading: String) -> Bool {
         Self.namesCompanies(heading)
             || Self.rank(of: heading, among: ["company name", "nombre de empresa"]) != nil
-            || Self.isAccountID(heading)
+            || Self.isID(heading, of: Self.accounts)
                 && Self.rank(of: heading, among: Self.headings(for: "")) == nil
     }
 
@@ -82,19 +84,25 @@ extension IDList {
             Self.rank(of: $0, among: Self.mail + ["user", "user id", "username", "usuario"]) != nil
                 && !Self.canCount($0)
         }
-        return headings.first { Self.isAccountID($0) || isOfPeople && Self.namesCompanies($0) }
+        return headings.first {
+            Self.isID($0, of: Self.accounts + Self.customers)
+                || isOfPeople && Self.namesCompanies($0)
+        }
     }
 
-    /// Whether a column beside the numbers of rows can have the IDs of users.
-    static func canNamePeople(_ heading: String, for attribute: String) -> Bool {
-        ["", Flag.targetingKeyName].contains(attribute)
+    /// Whether a column beside the numbers of rows can have the values of an attribute.
+    static func canHaveValues(_ heading: String, of attribute: String) -> Bool {
+        guard attribute != "company" else {
+            return Self.rank(of: heading, among: Self.accounts + Self.customers) != nil
+        }
+        return ["", Flag.targetingKeyName].contains(attribute)
             && (Self.rank(of: heading, among: ["user", "usuario"]) != nil
-                || Self.endsInID(heading) && !Self.isAccountID(heading)
+                || Self.endsInID(heading) && !Self.isID(heading, of: Self.accounts)
                     && !Self.namesCompanies(heading))
     }
 
-    private static func isAccountID(_ heading: String) -> Bool {
-        let names = Self.accounts.flatMap { ["\($0) id", "id \($0)", "id de \($0)"] }
+    private static func isID(_ heading: String, of things: [String]) -> Bool {
+        let names = things.flatMap { ["\($0) id", "id \($0)", "id de \($0)"] }
         return Self.rank(of: heading, among: names) != nil
     }
 

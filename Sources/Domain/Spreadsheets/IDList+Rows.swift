@@ -80,6 +80,15 @@ extension IDList {
             ? rows.prefix { Self.filled($0)[0].contains(" ") }.count : nil
     }
 
+    /// The first row with several cells in a list that has one heading, and one cell in most rows, such as `Acme, Inc.`.
+    static func dividedName(in rows: [SheetRow], _ names: [String]) -> SheetRow? {
+        guard let first = rows.first, first.cells.count == 1, Self.column(in: first, names) != nil
+        else { return nil }
+        let divided = rows.filter { Self.filled($0).count > 1 }
+        guard let row = divided.first, 2 * divided.count <= rows.count else { return nil }
+        return Self.column(in: row, names) == nil ? row : nil
+    }
+
     /// The position of the cell with one of some headings.
     static func header(
         in rows: [SheetRow],

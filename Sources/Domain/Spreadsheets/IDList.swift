@@ -53,6 +53,9 @@ package struct IDList: Equatable, Sendable {
             if let record = rows.first?.cells.first, record.isOfRecord {
                 throw SheetProblem(.linesAreRecords(record.prefix(40)))
             }
+            if self.takesNames, let row = Self.dividedName(in: rows, names) {
+                throw SheetProblem(.moreCellsThanHeadings, row: row.number)
+            }
             if let header = Self.header(in: rows, names, isNamed: !column.isEmpty) {
                 try source.checkSections(in: header.column, of: rows[header.row])
                 try self.readColumn(header.column, of: rows[header.row...])
@@ -81,7 +84,7 @@ package struct IDList: Equatable, Sendable {
                         Self.endsInID(heading)
                             && (isSubstitute || Self.rank(of: heading, among: names) != nil)
                     }
-                    ?? others.first { isOfRows && Self.canNamePeople($0, for: attribute) }
+                    ?? others.first { isOfRows && Self.canHaveValues($0, of: attribute) }
                 if column.isEmpty,
                     source.hiddenColumns.contains(where: { $0.contains(header.column) })
                 {

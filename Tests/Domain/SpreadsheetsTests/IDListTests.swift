@@ -105,7 +105,7 @@ struct IDListTests {
 
     @Test(arguments: [
         ("id,email,company\n11,a@x,globex", "company"), ("id,org_id\n11,7", "company"),
-        ("ID,Your user ID\n1,5001\n2,5007", ""),
+        ("ID,Your user ID\n1,5001\n2,5007", ""), ("id,customer_id,started_at\n1,501,x", "company"),
     ])
     func theIDsOfOtherThingsAreNotTaken(table: String, attribute: String) throws {
         #expect(throws: SheetProblem.self) { try self.ids(table, of: attribute) }
@@ -219,5 +219,18 @@ struct IDListTests {
     ])
     func aTableThatWouldLoseRowsIsRefused(text: String, column: String) {
         #expect(throws: SheetProblem.self) { try self.ids(text, column: column) }
+    }
+
+    @Test func aColumnOfCustomersBesideNumberedRowsIsNamed() throws {
+        let list = try IDList(Array("id,customer\n1,501\n2,502".utf8), attribute: "company")
+        #expect(list.warnings.map(\.english).joined().contains("'customer' was not read"))
+    }
+
+    @Test(arguments: ["", "Company"]) func aNameWithACommaNeedsQuotes(column: String) throws {
+        let read = { (name: String) in
+            try self.ids("Company\nGlobex\n\(name)\nInitech", column: column, of: "company")
+        }
+        #expect(throws: SheetProblem.self) { try read("Acme, Inc.") }
+        #expect(try read(#""Acme, Inc.""#) == ["Globex", "Acme, Inc.", "Initech"])
     }
 }
