@@ -31,60 +31,7 @@ extension ChangePlan {
                     || before.targeting.targets != row.after.targeting.targets,
                 let flag = store.flag(row.environment, row.after.key)?.flag, flag.isServing
             else { continue }
-            let (rows, old) = (FlagRanking(flag).rows, FlagRanking(before).rows)
-            let known = old.filter(\.isStop)
-            let named = { (field: String, end: Int) in
-                rows[..<end].filter { $0.list?.field == field && $0.share > .none }.flatMap(\.ids)
-            }
-            var ids = Set<String>()
-            lazy var groups = [before, flag].map {
-                FlagGroups($0).groups.filter { $0.share > .none }
-            }
-            for (field, list) in Audience.fields {
-                let kept = flag.rolloutAudience[keyPath: list]
-                let left = Set(
-                    kept.isEmpty ? [] : before.rolloutAudience[keyPath: list].lacking(in: kept)
-                )
-                guard !left.isEmpty else { continue }
-                let own = groups[1].filter {
-                    $0.condition.listedField == field && groups[0].contains($0)
-                }
-                ids.formUnion(
-                    left.intersection(
-                        named(field, rows.endIndex) + own.flatMap(\.condition[0].texts)
-                    )
-                )
-            }
-            let earlier = old.filter { $0.share > .none }
-            let rules = Set(flag.targeting.rules)
-            for rule in earlier
-            where rule.list == nil && rule.own.map({ rules.contains($0.rule) }) == false {
-                for (field, listed) in rule.listed {
-                    let kept = rows.filter { $0.list == nil && $0.share > .none }.flatMap {
-                        $0.listed[field] ?? []
-                    }
-                    let pinned = earlier.filter { $0.list?.field == field }.flatMap(\.ids)
-                    ids.formUnion(
-                        listed.subtracting(kept).intersection(pinned).intersection(
-                            named(field, rows.endIndex)
-                        )
-                    )
-                }
-            }
-            for (index, rule) in rows.enumerated() where rule.isStop {
-                guard let field = rule.field,
-                    let listed = rule.list.map({ Set($0.values) }) ?? rule.listed[field]
-                else { continue }
-                ids.formUnion(
-                    listed.intersection(named(field, index)).subtracting(
-                        known.flatMap {
-                            $0.list?.field == field
-                                ? $0.list?.values ?? [] : Array($0.listed[field] ?? [])
-                        }
-                    )
-                )
-            }
-            guard let names = Set(ids.map(Value.string)).names else { continue }
+            guard let names = NamedIDs(of: flag, since: before).staying.names else { continue }
             self.warn([.targetsStay(flag.key, names)])
         }
     }
