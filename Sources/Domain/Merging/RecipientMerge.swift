@@ -173,14 +173,20 @@ struct RecipientMerge {
         }.max() ?? .none
     }
 
-    /// Whether one edit adds or ends an exception, and the other only changes the rule behind it; an end still needs that rule.
+    /// Whether one edit adds or ends an exception, and the other only changes the rule or widens the group behind it; an end still needs that rule.
     private func areApart(exception: Set<Grant>, rule: Set<Grant>, in side: FlagGroups) -> Bool {
         let isOff = { (serve: Serve) in self.base.flag.share(of: serve) == .none }
         guard exception.count == 1, exception.allSatisfy({ isOff($0.serve) }), rule.count == 1,
-            let grant = rule.first, !isOff(grant.serve),
-            case let own = self.base.ownRules.filter({ $0.clauses.key == grant.users }),
-            let old = own.first(where: { $0.serve == grant.serve })
+            let grant = rule.first, !isOff(grant.serve)
         else { return false }
+        let own = self.base.ownRules.filter { $0.clauses.key == grant.users }
+        guard let old = own.first(where: { $0.serve == grant.serve }) else {
+            let group = self.base.groups.first { $0.condition.key == grant.users }
+            return own.contains { isOff($0.serve) }
+                && side.groups.contains {
+                    $0.share == group?.share && group.map($0.covers) == true
+                }
+        }
         return !own.contains { isOff($0.serve) }
             || side.ownRules.contains { $0.serve == old.serve && old.clauses.implies($0.clauses) }
     }

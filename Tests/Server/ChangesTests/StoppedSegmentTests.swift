@@ -257,4 +257,13 @@ struct StoppedSegmentTests {
         try self.bob.run("flag off pay --segment all")
         #expect(try self.admin.refusal("undo \(id) --yes").contains(#"has kept "u2""#))
     }
+
+    @Test func aWiderAudienceLeavesTheEndOfAWindow() throws {
+        try self.commit("", "rollout_percentage: 100, target_plans: [PRO]")
+        try self.bob.run("flag off pay --plan PRO")
+        try self.bob.run("flag remove-exception pay --plan PRO --at 1h")
+        try self.commit("", "rollout_percentage: 100, target_plans: [PRO, FREE]")
+        #expect(try !self.gets("u1") && self.gets("u1", after: 1))
+        #expect(try self.admin.run("evaluate pay --user u --plan FREE")["value"] == true)
+    }
 }
