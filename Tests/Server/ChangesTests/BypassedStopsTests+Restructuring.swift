@@ -138,4 +138,85 @@ extension BypassedStopsTests {
         #expect(refusal.contains(cause), "\(refusal)")
         #expect(try self.served("ana --company c --plan A") == [false])
     }
+
+    @Test(arguments: ["", "--source git"])
+    func theFirstIDOfABlocklistHoldsToo(options: String) throws {
+        try self.admin.run("segment add blocked ana")
+        let commit = { (key: String, segments: [String: [String]]) in
+            let fields = "rollout_percentage: 100, rules: ['stop: segment \(key) -> off']"
+            return try self.send("apply \(options)", segments, fields)
+        }
+        _ = try commit("blocked", [:])
+        #expect(try commit("fraud", ["fraud": []]).error.contains(#"be off for "ana""#))
+        #expect(try self.served("ana", "eva") == [false, true])
+    }
+
+    @Test(
+        arguments: ["", "'stop: segment blocked and plan in FREE -> off'"],
+        ["--user ana", "--segment blocked"]
+    )
+    func anExceptionLetsFilesDropTheRuleOfABlocklist(rule: String, group: String) throws {
+        let commit = { (rules: String) in
+            let fields = "rollout_percentage: 100, rules: [\(rules)]"
+            return try self.send("apply --source git", ["blocked": ["bob"]], fields)
+        }
+        _ = try commit("'stop: segment blocked -> off'")
+        try self.admin.run("segment add blocked ana")
+        let refusal = try commit(rule).error
+        #expect(refusal.contains("for it by name, or for the segment"), "\(refusal)")
+        try self.admin.run("flag off pay \(group)")
+        let outcome = try commit(rule)
+        #expect(outcome.status == 0, "\(outcome.error)")
+        #expect(try self.served("ana --plan PRO", "eva") == [false, true])
+    }
+
+    @Test func anUndoOfFilesEndsNoLaterBlock() throws {
+        try self.send("apply", ["blocked": ["bob"]], "rollout_percentage: 100")
+        let fields = "rollout_percentage: 100, rules: ['segment blocked -> off']"
+        let id = try JSON(parsing: self.send("apply", ["blocked": ["bob"]], fields).output)[
+            "change_set"
+        ]
+        try self.admin.run("segment add blocked ana")
+        #expect(try self.admin.refusal("undo \(id) --yes").contains(#"has kept "ana""#))
+    }
+
+    @Test(arguments: ["100%", "--plan FREE"])
+    func aNegatedBlocklistNamesTheWaysAroundIt(group: String) throws {
+        let rule = "rules: ['p: plan in PRO and not segment blocked -> on']"
+        try self.send("apply", ["blocked": ["bob"]], rule)
+        let advice = "bandera flag off pay --segment blocked"
+        #expect(try !self.admin.command("segment add blocked ana").error.contains(advice))
+        #expect(try self.admin.command("flag on pay \(group)").error.contains(advice))
+        #expect(try self.admin.command("segment add blocked eva").error.contains(advice))
+        try self.admin.run("flag off pay --segment blocked")
+        #expect(try self.served("ana --plan FREE", "zoe --plan FREE") == [false, true])
+    }
+
+    @Test func aWiderAudiencePassesNoNegatedBlocklist() throws {
+        let commit = { (plans: String) in
+            let rule = "rules: ['p: role in A and not segment blocked -> on']"
+            let fields = "target_plans: [\(plans)], rollout_percentage: 100, \(rule)"
+            return try self.send("apply --source git", ["blocked": ["bob"]], fields)
+        }
+        _ = try commit("PRO")
+        try self.admin.run("segment add blocked ana")
+        #expect(try commit("PRO, FREE").status != 0 && self.served("ana --plan FREE") == [false])
+    }
+
+    @Test(arguments: [("ana", ""), ("", "'qa: user in ana -> on', ")])
+    func testersAheadOfBlockedCompaniesGetAWarning(pilot: String, rule: String) throws {
+        let commit = { (pilot: String, rule: String) in
+            try self.admin.command(
+                "apply -f - --source git",
+                input: """
+                    segments: [{key: blocked, attribute: company}, {key: pilots, included: [\(pilot)]}]
+                    flags: [{key: pay, enabled: true, status: active,
+                             rules: [\(rule)'segment pilots -> on', 'segment blocked -> off']}]
+                    """
+            ).error
+        }
+        _ = try commit("", "")
+        try self.admin.run("segment add blocked globex")
+        #expect(try commit(pilot, rule).contains("more users ahead of segment blocked"))
+    }
 }

@@ -97,6 +97,13 @@ struct EditSegmentTests {
         #expect(outcome.status != 0 && outcome.error.contains("--data-binary"))
     }
 
+    @Test(arguments: ["3f2504e0-4f89-41d3-9a0c-0305e82c3301", "ana@acme.example"])
+    func joinedIDsAreNotAdded(id: String) throws {
+        let outcome = try self.admin.outcome("segment add joined -f -", input: id + id)
+        #expect(outcome.status != 0 && outcome.error.contains("--data-binary"))
+        try self.admin.command("segment add joined -f -", input: id)
+    }
+
     @Test func addressesInAListOfUsersGetAWarning() throws {
         #expect(try self.admin.outcome("segment add a a@b.c").error.contains("--attribute email"))
         #expect(try self.admin.outcome("segment add b a@b.c --attribute email").error.isEmpty)

@@ -52,4 +52,44 @@ extension WaitingListTests {
         try self.admin.run("undo \(id) --yes")
         #expect(try self.members() == ["b"])
     }
+
+    @Test(arguments: ["", "--at 1h"])
+    func theEndOfAFileOfBlocksLeavesThoseOfOthers(start: String) throws {
+        try self.admin.createFlag("pay")
+        try self.admin.run("flag off pay --segment beta")
+        try self.author.run("segment add beta c")
+        let edit = { (words: String) in
+            try self.author.command("segment \(words) -f -", input: "a\nc\nd").error
+        }
+        _ = try edit("add beta \(start)")
+        #expect(try edit("remove beta --at 2h").contains(#"keeps "a", which others"#))
+        #expect(try self.members(after: 2) == ["a", "b"])
+        try self.author.command("segment remove beta -f -", input: "a\n")
+        #expect(try self.members() == ["b"])
+    }
+
+    @Test func theEndOfACohortNamesTheMembersOfOthers() throws {
+        let edit = { (words: String) in
+            try self.author.command("segment \(words) -f -", input: "a\nc").error
+        }
+        _ = try edit("add beta --at 1h")
+        #expect(try edit("remove beta --at 2h").contains(#"also loses "a", which others"#))
+        #expect(try self.members(after: 2) == ["b"])
+    }
+
+    @Test func anEditThatWasUndoneHoldsNoID() throws {
+        let first = try self.author.run("segment add beta c")["id"]
+        let second = try self.reviewer.run("segment add beta c d")["id"]
+        for id in [second, first] { try self.admin.run("undo \(id) --yes") }
+        #expect(try self.members() == ["a", "b"])
+    }
+
+    @Test func aProposalRemindsOfNoEditThatItWillOverrule() throws {
+        try self.admin.run("segment add beta c d --at 1h")
+        let answer = try self.author.run("segment remove beta a c --propose")
+        #expect(!answer["warnings"].array.contains { $0.string.contains("will still") })
+        let approval = try self.reviewer.command("proposal approve \(answer["id"]) --yes")
+        #expect(approval.error.contains("the opposite for c"), "\(approval.error)")
+        #expect(try self.members(after: 1) == ["b", "d"])
+    }
 }

@@ -71,13 +71,17 @@ extension FlagStore {
             }
     }
 
-    /// The applied switches that have turned flags off for somebody, or found them so, and that nobody has undone; the newest first.
-    package func stops(in organization: String) -> [ChangedObject: [ChangeSet]] {
+    /// The applied sets that nobody has undone, the newest first.
+    func standingSets(of organization: String) -> [ChangeSet] {
         let applied = self.changeSets(of: organization).filter { $0.state == .applied }
         let undone = Set(applied.map(\.undoes))
+        return applied.filter { !undone.contains($0.id) && !undone.contains($0.revision) }
+    }
+
+    /// The applied switches that have turned flags off for somebody, or found them so, and that nobody has undone; the newest first.
+    package func stops(in organization: String) -> [ChangedObject: [ChangeSet]] {
         var stops: [ChangedObject: [ChangeSet]] = [:]
-        for set in applied
-        where set.intent?.isOn == false && undone.isDisjoint(with: [set.id, set.revision]) {
+        for set in self.standingSets(of: organization) where set.intent?.isOn == false {
             if let flag = set.switchedFlag { stops[flag, default: []].append(set) }
         }
         return stops

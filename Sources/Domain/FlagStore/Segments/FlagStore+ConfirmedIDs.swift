@@ -46,10 +46,10 @@ extension FlagStore {
         return found
     }
 
-    /// The applied sets that have confirmed IDs of a segment.
+    /// The applied sets that have confirmed IDs of a segment, and that nobody has undone; the newest first.
     package func confirmations(of key: String, in place: EnvironmentID) -> [ChangeSet] {
-        self.changeSets(of: place.organization).filter {
-            $0.state == .applied && $0.segments == [key] && $0.environments == [place.environment]
+        self.standingSets(of: place.organization).filter {
+            $0.segments == [key] && $0.environments == [place.environment]
                 && (!$0.confirmedIDs.isEmpty || !$0.confirmedExclusions.isEmpty
                     || $0.hasConfirmedMore)
         }

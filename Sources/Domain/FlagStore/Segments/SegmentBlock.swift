@@ -59,7 +59,7 @@ struct SegmentBlock {
         }
         self.reachesRollout = true
         let groups = FlagGroups(flag)
-        let condition = groups.reachesRollout ? groups.main.condition : []
+        let condition = flag.audience.clauses + (groups.reachesRollout ? groups.main.condition : [])
         if flag.rollout > .none {
             self.ahead.append(
                 Giver(rule: nil, clauses: condition, share: flag.rollout, behind: self.limits)

@@ -38,6 +38,8 @@ package struct SegmentBypass: Hashable {
     package private(set) var named: Set<Value> = []
     /// Those of its exclusions that the flag lacks, if that has taken over one of its rules.
     private var lostExclusions: Set<Value> = []
+    /// The IDs for which the flag is off by name, and so needs no segment that stops it.
+    private var excepted: Set<Value> = []
     /// Whether the flag is for everybody, and so needs no list.
     private let isForAll: Bool
 
@@ -50,6 +52,9 @@ package struct SegmentBypass: Hashable {
         self.isForAll = after.flag.rollout == .all && after.flag.rolloutAudience.isEverybody
         let lead = { SegmentLead(over: $0, in: after, replacing: key, in: before) }
         if isStop, !self.isDropped { self.lead = lead(key) }
+        if isStop, self.lead?.isEmpty != true, let field = before.segments[key]?.field {
+            self.excepted = after.exceptions(of: field).subtracting(after.testers(of: field))
+        }
         if !isStop, let field = before.segments[key]?.field,
             after.flag.definition != before.flag.definition
         {
@@ -112,7 +117,7 @@ package struct SegmentBypass: Hashable {
         switch edit {
         case .added, .addedRule:
             guard self.isStop || edit == .added && self.isReplaced(in: after) else { return [] }
-            var open = entries
+            var open = entries.subtracting(self.excepted)
             if let lead = self.lead, lead.cause == nil { open.formIntersection(lead.ids) }
             for (other, named) in self.others where !open.isEmpty {
                 let kept = after.entries(edit.list, of: other)

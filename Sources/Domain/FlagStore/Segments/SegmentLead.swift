@@ -13,7 +13,7 @@ package struct SegmentLead: Hashable {
         case narrower
         /// A rule, a segment or a list that they reach has a new group of users, such as a company.
         case group
-        /// They reach a larger rollout.
+        /// They reach a rollout with more users.
         case rollout
     }
 
@@ -82,7 +82,9 @@ private struct LeadSearch {
             if self.old.ahead.contains(where: { $0.covers(giver) }) {
                 self.follow(giver.clauses, gains: true)
             } else if let rule = giver.rule {
-                let isList = rule.isMovedList || self.old.ahead.contains { $0.rule?.id == rule.id }
+                let isList =
+                    rule.clauses.segmentKeys.isEmpty
+                    || self.old.ahead.contains { $0.rule?.id == rule.id }
                 self.add(rule.clauses, isList: isList)
             } else {
                 self.note(.rollout)
@@ -128,7 +130,7 @@ private struct LeadSearch {
 
     /// Adds the users of a condition that the old version lacked.
     ///
-    /// - Parameter isList: whether it continues a list of users that was ahead already.
+    /// - Parameter isList: whether its single users are testers, and no new segment.
     private mutating func add(_ condition: [Clause], isList: Bool) {
         let named = condition.compactMap {
             $0.listedField ?? $0.texts.first.flatMap { self.after.segments[$0]?.field }

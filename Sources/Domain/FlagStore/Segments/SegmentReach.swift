@@ -52,6 +52,12 @@ package struct SegmentReach {
         }
     }
 
+    /// Whether the members of one of `stopping` can get the flag because only some of its rules negate the segment.
+    package func leaks(_ key: String) -> Bool {
+        let block = SegmentBlock(of: key, in: self.flag, self.segments)
+        return block.reachesRollout && !block.ahead.isEmpty
+    }
+
     /// The values of other attributes that the flag names ahead of one of `stopping`, such as companies ahead of users.
     package func others(passing key: String) -> Set<Value> {
         let field = self.segments[key]?.field
@@ -63,12 +69,16 @@ package struct SegmentReach {
         exceptedFrom key: String,
         among ids: @autoclosure () -> Set<Value>
     ) -> Set<Value> {
-        let field = self.segments[key]?.field
+        let stopped = self.exceptions(of: self.segments[key]?.field ?? "")
+        return stopped.isEmpty ? [] : stopped.intersection(ids())
+    }
+
+    /// The values of a field for which the flag is off by name.
+    func exceptions(of field: String) -> Set<Value> {
         let rows = FlagRanking(self.flag).rows.filter {
             $0.share == .none && $0.list?.field == field
         }
-        let stopped = Set(rows.flatMap(\.ids).map(Value.string))
-        return stopped.isEmpty ? [] : stopped.intersection(ids())
+        return Set(rows.flatMap(\.ids).map(Value.string))
     }
 
     /// Those of some IDs that the flag also names outside one of `giving`.
@@ -172,7 +182,7 @@ package struct SegmentReach {
         return Set(rows.flatMap { row in row.ids.map { [row.list?.field ?? "", $0] } })
     }
 
-    private func testers(of field: String) -> Set<Value> {
+    func testers(of field: String) -> Set<Value> {
         Set(self.testers.lazy.filter { $0[0] == field }.map { .string($0[1]) })
     }
 

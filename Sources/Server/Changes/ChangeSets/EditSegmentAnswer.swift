@@ -10,6 +10,8 @@ internal import Spreadsheets
 extension EditSegmentRequest: ChangeSetRequest {
     package var subject: ChangedObject? { ChangedObject(.segment, self.key, in: self.environment) }
 
+    package var readsRecords: Bool { self.removesFile }
+
     package func draft(in present: PlanningContext) throws(Status) -> ChangeDraft {
         let place = try present.readable(self.environment, of: self.organization)
         let context = try present.anticipating(self.terms, of: self.organization)
@@ -41,14 +43,18 @@ extension EditSegmentRequest: ChangeSetRequest {
             context.directory(of: self.organization), NameKind(attribute: attribute)
         )
         let all = names.ids(for: self.ids + (list?.ids ?? []), kind)
-        let ids = all.filter { seen.insert($0) }
+        let isBlocklist = context.store.isBlocklist(self.key, in: place)
+        let standing = try self.standingIDs(among: all, in: place, present)
+            .subtracting(IDSet(all.prefix(self.ids.count)).values)
+        let kept = isBlocklist ? standing : []
+        let ids = all.filter { !kept.contains(.string($0)) && seen.insert($0) }
         let typed = IDSet(self.isExclusive ? [] : all.prefix(self.ids.count))
         let made = self.patch(of: ids, typed: typed, in: place, for: segment)
-        let isBlocklist = context.store.isBlocklist(self.key, in: place)
         try names.refuseSharedNames(among: made.added + made.excluded, kind)
         // As `curl -d @FILE` sends a list.
         if list != nil, ids.count == 1, !self.file.contains(UInt8(ascii: "\n")),
-            made.removed.count(where: { $0.count > 3 && ids[0].contains($0) }) > 1
+            ids[0].isSeveralIDs
+                || made.removed.count(where: { $0.count > 3 && ids[0].contains($0) }) > 1
         {
             throw .invalid(.idsAreJoined)
         }
@@ -67,11 +73,11 @@ extension EditSegmentRequest: ChangeSetRequest {
             let restates =
                 !self.terms.at.isEmpty || isDecision && (self.terms.isProposal || hasFewOthers)
             let stored = restates ? self.restating(ids, as: made, for: segment, present) : made
-            let keepsOut = isBlocklist == self.adds && !self.terms.waits && hasFewOthers
+            let keepsOut = isBlocklist == self.adds && self.terms.at.isEmpty && hasFewOthers
             draft.writes = []
             if stored.count > 0 || known == nil {
                 draft.patch = stored.parts(basedOn: self.terms.basedOn)
-            } else if keepsOut, !self.isExclusive,
+            } else if keepsOut, !self.terms.isProposal, !self.isExclusive,
                 !present.hasConfirmed(ids, of: self.key, in: place)
             {
                 // It keeps a flag from users, as somebody else has done before.
@@ -92,6 +98,11 @@ extension EditSegmentRequest: ChangeSetRequest {
                 : self.warnings(aboutKindOf: ids, list, in: segment, names))
             + self.warnings(about: made, of: ids, in: segment, isBlocklist: isBlocklist)
             + (list?.warnings ?? [])
+        if let names = standing.names {
+            draft.warnings.append(
+                (isBlocklist ? Phrase.standingIDsStay : .standingIDsLeave)(names, self.key)
+            )
+        }
         if isBlocklist, self.adds {
             draft.warnings += context.store.warnings(aboutKnownAmong: ids, besides: made)
         }
@@ -249,5 +260,18 @@ extension IDList {
         guard let first = sheet ?? column else { return .verbatim(ids) }
         guard sheet != nil, let column else { return .idsAt(first, ids) }
         return .idsAt(Phrase.nextCount(first, column), ids)
+    }
+}
+
+extension String {
+    /// Whether it consists of several UUIDs or addresses.
+    fileprivate var isSeveralIDs: Bool {
+        let bytes = Array(self.utf8)
+        let dashes = stride(from: 0, to: bytes.count, by: 36).flatMap { start in
+            [8, 13, 18, 23].map { start + $0 }
+        }
+        return bytes.count { $0 == UInt8(ascii: "@") } > 1
+            || bytes.count > 36 && bytes.count.isMultiple(of: 36)
+                && dashes.allSatisfy { bytes[$0] == UInt8(ascii: "-") }
     }
 }

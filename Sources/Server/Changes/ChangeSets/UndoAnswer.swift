@@ -53,10 +53,7 @@ extension UndoRequest: ChangeSetRequest {
         for change in changes.reversed() { try undoing.add(change) }
         try self.checkEnvironments(of: changes, id: asked)
         var draft = ChangeDraft(try undoing.writes(), source: Self.source)
-        try undoing.checkLaterBlocks(
-            passedBy: draft.writes,
-            since: changes.map(\.revisions.upperBound).max() ?? id
-        )
+        try undoing.checkLaterBlocks(passedBy: draft.writes, since: changes)
         draft.warnings = undoing.warnings
         draft.undoes = id
         draft.repeatsOneObject = changes.count == 1

@@ -9,8 +9,14 @@ internal import Service
 
 /// The later decisions in other segments, which no merge of one object can see.
 extension Undoing {
-    /// Refuses writes that give a flag to somebody whom a person has kept from it after a revision.
-    func checkLaterBlocks(passedBy writes: [WriteRequest], since last: Revision) throws(Status) {
+    /// Refuses writes that give a flag to somebody whom a person has kept from it after some changes.
+    func checkLaterBlocks(
+        passedBy writes: [WriteRequest],
+        since changes: [PastChange]
+    ) throws(Status) {
+        let last = changes.map(\.revisions.upperBound).max() ?? .zero
+        // The undo of an exception for a segment is meant for its members.
+        let mayDrop = changes.allSatisfy { $0.source == ChangeSet.switchSource }
         let store = self.context.store
         let lists = writes.map(\.part).filter { $0.object.kind == .segment }
         for place in Set(lists.compactMap(\.place)).union(self.reverted.keys).sorted() {
@@ -27,7 +33,9 @@ extension Undoing {
                 let new = SegmentReach(of: flags[key] ?? flag, in: index)
                 let object = ChangedObject(.flag, key.rawValue, in: place.environment)
                 for bypass in SegmentBypass.all(from: old, to: new)
-                where known.insert(bypass).inserted {
+                where known.insert(bypass).inserted
+                    && !(mayDrop && bypass.isStop && bypass.isDropped)
+                {
                     let ids = try self.ids(passing: bypass, in: place, index, since: last)
                     try object.refuseUndo(for: ids, in: bypass.key)
                 }
@@ -65,8 +73,8 @@ extension Undoing {
                 .removed,
                 of: bypass.entries(.removed, in: index).union(bypass.named.subtracting(members))
             )
-        } else if let named = bypass.byName {
-            search.add(.added, of: named.entries(.added, in: index))
+        } else {
+            search.add(.added, of: (bypass.byName ?? bypass).entries(.added, in: index))
         }
         try search.read(self.ledger, of: self.organization, at: self.context.store.applied)
         return Set(search.found.values.flatMap(\.entries))

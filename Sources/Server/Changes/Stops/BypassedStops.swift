@@ -134,7 +134,7 @@ extension BypassedStops.Passage {
             case .excluded: ", under 'excluded', or turn the flag off for it"
             case .removed, .addedRule: ""
             }
-        let advice = self.reordering(edit) ?? "\(keeping) the segment that the files use\(command)"
+        let advice = self.remedy(for: edit) ?? "\(keeping) the segment that the files use\(command)"
         return .conflict(
             "\(self.opening(edit)) no longer be \(state) for \(ids), which somebody has \(made) segment \(origin)",
             next: "to keep that, \(advice); to end it, \(ending) segment \(self.bypass.key) first, "
@@ -153,7 +153,7 @@ extension BypassedStops.Passage {
             edit == .removed ? "removes from" : edit == .excluded ? "excludes from" : "adds to"
         return .conflict(
             "\(self.opening(edit)) not follow change set \(set) for \(ids), which it \(act) segment \(self.bypass.key)",
-            next: (self.reordering(edit) ?? "wait until it has run")
+            next: (self.remedy(for: edit) ?? "wait until it has run")
                 + ", or cancel the schedule and make it again afterwards: bandera schedule cancel \(set)"
         )
     }
@@ -164,22 +164,30 @@ extension BypassedStops.Passage {
             case .attribute: "has a segment with another attribute, and might"
             case .narrower: "has a narrower rule for its segment, and might"
             case .group: "has more users ahead of its segment, and might"
-            case .rollout: "has a larger rollout, which its segment does not limit, and might"
+            case .rollout: "has more users in a rollout that its segment does not limit, and might"
             case nil: "would"
             }
         return "\(self.files.refusal(for: self.flag)) \(cause)"
     }
 
-    /// The advice if the segment still stops the flag.
-    private func reordering(_ edit: SegmentBypass.Edit) -> String? {
-        guard let lead = self.bypass.lead, edit != .removed else { return nil }
+    /// The advice unless other segments take the place of this one.
+    private func remedy(for edit: SegmentBypass.Edit) -> String? {
         let key = self.bypass.key
+        let exception =
+            "turn the flag off for it by name, or for the segment: "
+            + "'bandera flag off \(self.flag) --segment \(key) -e \(self.files.place)'"
+        guard edit != .removed else { return nil }
+        guard let lead = self.bypass.lead else {
+            return self.bypass.isStop && self.bypass.new.isEmpty && edit != .excluded
+                ? exception : nil
+        }
+        let off = self.files.versions(of: self.flag)?.after.offVariation ?? ""
+        let first = "begin its rules with 'segment \(key) -> \(off)'"
         return switch lead.cause {
-        case .attribute, .narrower:
-            "turn the flag off for it by name, and take it out of the segment"
-        case .group:
-            "begin its rules with 'segment \(key) -> off', and give companies the flag by rules behind that"
-        case .rollout: "begin its rules with 'segment \(key) -> off'"
+        case .attribute: "turn the flag off for it by name"
+        case .narrower: exception
+        case .group: "\(first), and name companies only in rules"
+        case .rollout: first
         case nil: "neither name it ahead of segment \(key), nor exclude it there"
         }
     }

@@ -40,12 +40,9 @@ struct ListWarnings {
                 flags: own.flags.sorted().compactMap { before.flag(place, $0)?.flag }
             )
             guard source != ChangeSet.switchSource else { return lists.passedBlocks() }
+            let isCopy = [ChangeSet.fileSource, ChangeSet.promotionSource].contains(source)
             return lists.idleEdits(isByHand: source == ChangeSet.listSource)
-                + lists.bypasses(
-                    countingDoubts: [ChangeSet.fileSource, ChangeSet.promotionSource].contains(
-                        source
-                    )
-                )
+                + lists.bypasses(countingDoubts: isCopy) + (isCopy ? lists.growingLeads() : [])
         }
     }
 
@@ -111,12 +108,19 @@ struct ListWarnings {
         let others = (isByHand ? reach.others(passing: key) : []).names.map {
             Phrase.othersPass(name, $0, key)
         }
+        if isByHand, reach.leaks(key) {
+            return [named, self.leak(of: key, in: name)].compactMap(\.self)
+        }
         // An exception for the segment goes ahead of companies, but not of named users.
         guard self.store.segment(self.place, key)?.definition.field == Flag.targetingKeyName else {
             return [named, others].compactMap(\.self)
         }
         let companies = [others, self.laterPass(of: key, in: name, reach)].compactMap(\.self)
         return [named].compactMap(\.self) + companies.map { .putSegmentFirst($0) }
+    }
+
+    private func leak(of key: String, in name: FlagKey) -> Phrase {
+        .negationLeaks(name, key, "bandera flag off \(name) --segment \(key) -e \(self.place)")
     }
 
     /// Names the waiting switches and overrides that will put companies ahead of a blocklist.
@@ -159,6 +163,9 @@ struct ListWarnings {
             guard let reach = self.reach(of: flag.key) else { return [] }
             let before = SegmentReach(of: flag, in: self.segments.base)
             let leads = SegmentBypass.all(from: before, to: reach).filter { $0.lead != nil }
+            for bypass in leads where bypass.lead?.cause != nil && reach.leaks(bypass.key) {
+                named.append(self.leak(of: bypass.key, in: flag.key))
+            }
             for key in leads.map(\.key) {
                 let blocked = self.segments.ids(of: key)
                     .subtracting(self.segments.entries(.excluded, of: key))
@@ -189,6 +196,23 @@ struct ListWarnings {
             return all.filter { known.insert($0).inserted }.flatMap {
                 self.warnings(about: $0, of: flag.key, countingDoubts: countingDoubts)
             }
+        }
+    }
+
+    /// The unchanged flags whose segments bring more users ahead of a blocklist.
+    private func growingLeads() -> [Phrase] {
+        let keys = Set(self.changed.map(\.wholeKey)).sorted().map(SegmentUser.segment)
+        let edited = Set(self.flags.map(\.key))
+        let names = self.store.flags(reachedFrom: keys, in: self.place).filter {
+            !edited.contains($0)
+        }
+        return names.prefix(ChangeImpact.flagsMax).flatMap { name -> [Phrase] in
+            guard let reach = self.reach(of: name), !reach.stopping.isEmpty,
+                let flag = self.store.flag(self.place, name)?.flag
+            else { return [] }
+            return SegmentBypass.all(from: .init(of: flag, in: self.segments.base), to: reach)
+                .filter { $0.lead?.cause == .group || $0.lead?.hasMoreUsers == true }
+                .map { .moreUsersAhead(name, $0.key) }
         }
     }
 

@@ -98,8 +98,9 @@ struct SegmentStopSearch: Sendable {
                 $1 > row.revision && edited.contains($0)
             }
             self.repeated.formUnion(later.keys)
-            // The first entries of a segment are its definition.
-            let staying = without == .null || !self.mustStay(row) ? Set(later.keys) : edited
+            // The first entries of a segment are its definition, unless the edit of a list has created it.
+            let isEdit = without != .null || row.source == ChangeSet.listSource
+            let staying = isEdit && self.mustStay(row) ? edited : Set(later.keys)
             guard !staying.isEmpty else { continue }
             let revision = later.values.max() ?? row.revision
             self.found[edit, default: ([], revision)].entries += edit.entries(of: with)

@@ -65,9 +65,10 @@ extension Phrase {
             "el segmento {0} contiene empresas, como indica su columna, e incluye a todos sus usuarios"
     )
     static let companiesAsUsers = Phrase(
-        en: "segment {0} lists users, but the column is '{1}': put companies into a new segment",
+        en:
+            "segment {0} lists users, but the column is '{1}': put companies into a new segment with --attribute company",
         es:
-            "el segmento {0} contiene usuarios, pero la columna es '{1}': pon las empresas en un segmento nuevo"
+            "el segmento {0} contiene usuarios, pero la columna es '{1}': pon las empresas en un segmento nuevo con --attribute company"
     )
     static let companiesAmongUsers = Phrase(
         en:
@@ -197,6 +198,18 @@ extension Phrase {
         en: "a flag is off for segment {0}, which loses {1}",
         es: "un flag está apagado para el segmento {0}, que pierde a {1}"
     )
+    static let standingIDsStay = Phrase(
+        en:
+            "segment {1} keeps {0}, which others had blocked before your addition; to end that too, remove it by name",
+        es:
+            "el segmento {1} conserva {0}, que otros bloquearon antes de tu adición; para terminar eso también, quítalo por su nombre"
+    )
+    static let standingIDsLeave = Phrase(
+        en:
+            "segment {1} also loses {0}, which others had put there before your addition; to keep that, take it out of the file",
+        es:
+            "el segmento {1} también pierde {0}, que otros pusieron allí antes de tu adición; para conservarlo, quítalo del archivo"
+    )
     static let exclusionsStay = Phrase(
         en:
             "segment {0} still excludes {1}: to end that, add them by name, without --only (over HTTP: ?ids=…)",
@@ -246,6 +259,12 @@ extension Phrase {
         en: "flag {0} has more users ahead of segment {1}: its members among them get the flag",
         es:
             "el flag {0} tiene más usuarios antes del segmento {1}: los miembros que estén entre ellos reciben el flag"
+    )
+    static let negationLeaks = Phrase(
+        en:
+            "members of segment {1} can get flag {0}, because only some of its rules leave them out; to keep it from them: {2}",
+        es:
+            "los miembros del segmento {1} pueden recibir el flag {0}, porque solo algunas de sus reglas los dejan fuera; para evitarlo: {2}"
     )
     static let keepsOutNoMore = Phrase(
         en: "flag {0} no longer keeps out {1}, from segment {2}",
