@@ -53,28 +53,28 @@ extension WaitingListTests {
         #expect(try self.members() == ["b"])
     }
 
-    @Test(arguments: ["", "--at 1h"])
-    func theEndOfAFileOfBlocksLeavesThoseOfOthers(start: String) throws {
-        try self.admin.createFlag("pay")
-        try self.admin.run("flag off pay --segment beta")
-        try self.author.run("segment add beta c")
-        let edit = { (words: String) in
-            try self.author.command("segment \(words) -f -", input: "a\nc\nd").error
-        }
-        _ = try edit("add beta \(start)")
-        #expect(try edit("remove beta --at 2h").contains(#"keeps "a", which others"#))
-        #expect(try self.members(after: 2) == ["a", "b"])
-        try self.author.command("segment remove beta -f -", input: "a\n")
-        #expect(try self.members() == ["b"])
+    @Test(arguments: [nil, "", "--at 1h"])
+    func theEndOfACohortNamesTheOtherMembers(start: String?) throws {
+        let file = "a\nc\nd\ne"
+        if let start { try self.author.command("segment add beta -f - \(start)", input: file) }
+        let warnings = try self.reviewer.command("segment remove beta -f - --at 2h", input: file)
+            .error
+        #expect(warnings.contains(#"also loses "a", which somebody"#), "\(warnings)")
+        #expect(try self.members(after: 2) == ["b"])
     }
 
-    @Test func theEndOfACohortNamesTheMembersOfOthers() throws {
+    @Test func theEndOfATemporaryBlockNamesASecondOne() throws {
+        try self.admin.createFlag("pay")
+        try self.admin.run("flag off pay --segment beta")
         let edit = { (words: String) in
-            try self.author.command("segment \(words) -f -", input: "a\nc").error
+            try self.author.command("segment \(words) -f - -o json", input: "c\nd\ne")
         }
-        _ = try edit("add beta --at 1h")
-        #expect(try edit("remove beta --at 2h").contains(#"also loses "a", which others"#))
-        #expect(try self.members(after: 2) == ["b"])
+        let id = try edit("add beta").json["id"]
+        #expect(try !edit("remove beta --dry-run").output.contains("also loses"))
+        try self.reviewer.run("segment add beta d")
+        #expect(try edit("remove beta --dry-run").output.contains(#"also loses \"d\""#))
+        try self.author.run("undo \(id) --yes")
+        #expect(try self.members() == ["a", "b", "d"])
     }
 
     @Test func anEditThatWasUndoneHoldsNoID() throws {

@@ -44,10 +44,7 @@ extension EditSegmentRequest: ChangeSetRequest {
         )
         let all = names.ids(for: self.ids + (list?.ids ?? []), kind)
         let isBlocklist = context.store.isBlocklist(self.key, in: place)
-        let standing = try self.standingIDs(among: all, in: place, present)
-            .subtracting(IDSet(all.prefix(self.ids.count)).values)
-        let kept = isBlocklist ? standing : []
-        let ids = all.filter { !kept.contains(.string($0)) && seen.insert($0) }
+        let ids = all.filter { seen.insert($0) }
         let typed = IDSet(self.isExclusive ? [] : all.prefix(self.ids.count))
         let made = self.patch(of: ids, typed: typed, in: place, for: segment)
         try names.refuseSharedNames(among: made.added + made.excluded, kind)
@@ -98,11 +95,7 @@ extension EditSegmentRequest: ChangeSetRequest {
                 : self.warnings(aboutKindOf: ids, list, in: segment, names))
             + self.warnings(about: made, of: ids, in: segment, isBlocklist: isBlocklist)
             + (list?.warnings ?? [])
-        if let names = standing.names {
-            draft.warnings.append(
-                (isBlocklist ? Phrase.standingIDsStay : .standingIDsLeave)(names, self.key)
-            )
-        }
+        draft.warnings += try self.warnings(aboutStraysAmong: ids, in: place, present)
         if isBlocklist, self.adds {
             draft.warnings += context.store.warnings(aboutKnownAmong: ids, besides: made)
         }

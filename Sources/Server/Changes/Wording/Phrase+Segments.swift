@@ -198,17 +198,11 @@ extension Phrase {
         en: "a flag is off for segment {0}, which loses {1}",
         es: "un flag está apagado para el segmento {0}, que pierde a {1}"
     )
-    static let standingIDsStay = Phrase(
+    static let removesStrays = Phrase(
         en:
-            "segment {1} keeps {0}, which others had blocked before your addition; to end that too, remove it by name",
+            "segment {1} also loses {0}, which somebody has put there apart from most IDs of the file; to keep that, take it out of the file, or end the addition with 'undo'",
         es:
-            "el segmento {1} conserva {0}, que otros bloquearon antes de tu adición; para terminar eso también, quítalo por su nombre"
-    )
-    static let standingIDsLeave = Phrase(
-        en:
-            "segment {1} also loses {0}, which others had put there before your addition; to keep that, take it out of the file",
-        es:
-            "el segmento {1} también pierde {0}, que otros pusieron allí antes de tu adición; para conservarlo, quítalo del archivo"
+            "el segmento {1} también pierde {0}, que alguien puso allí aparte de la mayoría de los ID del archivo; para conservarlo, quítalo del archivo, o termina la adición con 'undo'"
     )
     static let exclusionsStay = Phrase(
         en:
