@@ -266,4 +266,12 @@ struct StoppedSegmentTests {
         #expect(try !self.gets("u1") && self.gets("u1", after: 1))
         #expect(try self.admin.run("evaluate pay --user u --plan FREE")["value"] == true)
     }
+
+    @Test func theEndOfAMaintenanceNamesTheIncidentThatItEnds() throws {
+        try self.commit("", "rollout_percentage: 100")
+        try self.bob.run("flag off pay --company u1 --reason incident")
+        try self.admin.run("flag off pay --company u1,u2 --reason maintenance")
+        let warnings = try self.admin.command("flag remove-exception pay --company u1,u2").error
+        #expect(warnings.contains("incident"), "\(warnings)")
+    }
 }

@@ -6,6 +6,9 @@ internal import Merging
 
 /// The warnings about flags that serve something else than the differences suggest.
 extension ChangePlan {
+    /// The colleagues who are named for the "offs" that one change of a flag ends.
+    private static let stopAuthorsMax = 3
+
     /// Warns of the IDs that files turn off behind an override, which the files need not have.
     mutating func checkNewStops(leaving store: FlagStore) {
         for case .flag(let row) in self.effects
@@ -57,22 +60,29 @@ extension ChangePlan {
             else { continue }
             lazy var shares = (old: FlagShares(before), new: FlagShares(flag))
             let object = ChangedObject(.flag, before.key.rawValue, in: row.environment.environment)
-            let scheduled = self.outlook.stops(of: object)
-            let ended = (scheduled + self.before.lastStops(of: before, in: row.environment)).first {
-                set in
-                guard set.author != actor, let intent = set.intent else { return false }
-                return intent.isForEverybody
-                    ? flag.enabled && !before.enabled
-                    : intent.conditions.contains {
-                        shares.old.excepts($0) && shares.new.ends($0, of: shares.old)
-                    }
+            var stops =
+                self.outlook.stops(of: object)
+                + self.before.lastStops(of: before, in: row.environment)
+            if !stops.isEmpty {
+                stops += self.before.stopsInARow(of: object, in: self.organization)
             }
-            guard let ended else { continue }
-            let warning = Phrase.endsStopOf(flag.key, ended.author, ended.id)
-            self.warn([
-                ended.reason.isEmpty
-                    ? warning : .withItsReason(warning, TextRules.abridged(ended.reason))
-            ])
+            var authors: Set = [actor]
+            for set in stops
+            where authors.count <= Self.stopAuthorsMax && !authors.contains(set.author) {
+                guard let intent = set.intent,
+                    intent.isForEverybody
+                        ? flag.enabled && !before.enabled
+                        : intent.conditions.contains(where: {
+                            shares.old.excepts($0) && shares.new.ends($0, of: shares.old)
+                        })
+                else { continue }
+                authors.insert(set.author)
+                let warning = Phrase.endsStopOf(flag.key, set.author, set.id)
+                self.warn([
+                    set.reason.isEmpty
+                        ? warning : .withItsReason(warning, TextRules.abridged(set.reason))
+                ])
+            }
         }
     }
 
@@ -132,5 +142,16 @@ extension Outlook {
             }
         }
         return stops
+    }
+}
+
+extension FlagStore {
+    /// The last applied sets of a flag as far as they have only turned it off, the newest first.
+    fileprivate func stopsInARow(of flag: ChangedObject, in owner: String) -> [ChangeSet] {
+        let own = self.changeSets(of: owner).filter {
+            $0.state == .applied && $0.flags.contains(flag.subject)
+                && $0.environments.contains(flag.environment)
+        }
+        return Array(own.sorted { $0.revision > $1.revision }.prefix { $0.intent?.isOn == false })
     }
 }
