@@ -46,16 +46,17 @@ struct SourceIncidentTests {
     }
 
     @Test(arguments: [
-        ("segment add pilots c", "segment remove pilots c"),
-        ("segment remove blocked z", "segment add blocked z"),
+        ("segment add pilots c", "segment remove pilots c", "exported"),
+        ("segment remove blocked z", "segment add blocked z", "stays off"),
     ])
-    func aNewExportReversesNoLaterEdit(edit: String, opposite: String) throws {
+    func aNewExportReversesNoLaterEdit(edit: String, opposite: String, answer: String) throws {
         try self.commit(pilots: "a, z")
         try self.support.run(edit)
         let file = try self.admin.output("export -o table")
         try self.support.run(opposite)
         let outcome = try self.git.outcome("apply -f - --source git", input: file)
-        #expect(outcome.status != 0 && outcome.error.contains("exported"), "\(outcome.error)")
+        #expect((outcome.status != 0) == (answer == "exported"))
+        #expect(outcome.error.contains(answer), "\(outcome.error)")
         #expect(try self.served("c", "z") == [false, false])
     }
 

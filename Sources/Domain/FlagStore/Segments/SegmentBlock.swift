@@ -10,13 +10,18 @@ struct SegmentBlock {
         let rule: Rule?
         let clauses: [Clause]
         let share: RolloutPercentage
-        /// The conditions of the members who are stopped before it.
-        let behind: [[Clause]]
+        /// The conditions of the earlier rules that are off.
+        let stops: [[Clause]]
+        /// The number of those that decide before the segment matters.
+        let unrelatedCount: Int
+
+        /// The others, which keep members from it.
+        var shields: ArraySlice<[Clause]> { self.stops.dropFirst(self.unrelatedCount) }
 
         /// Whether it gives the flag to every member to whom another does, as long as their segments stay.
         func covers(_ other: Giver) -> Bool {
             self.share >= other.share && other.clauses.implies(self.clauses)
-                && self.behind.allSatisfy { other.behind.contains(where: $0.implies) }
+                && self.shields.allSatisfy { other.stops.contains(where: $0.implies) }
         }
     }
 
@@ -35,45 +40,61 @@ struct SegmentBlock {
     private var entrances: [String: [[Clause]]]
     /// For each segment so far, whether no member is in it.
     private var closed: [String: Bool] = [:]
+    /// The segments that `isConcerned` has searched in vain.
+    private var seen: Set<String> = []
 
     init(of key: String, in flag: Flag, _ segments: SegmentIndex) {
         (self.key, self.segments, self.entrances) = (key, segments, [key: [[]]])
         var (stopped, isNegated) = (0, false)
+        var (stops, unrelatedCount): ([[Clause]], Int?) = ([], nil)
+        func giver(_ rule: Rule?, _ clauses: [Clause], _ share: RolloutPercentage) -> Giver {
+            let count = unrelatedCount ?? stops.count
+            return Giver(
+                rule: rule,
+                clauses: clauses,
+                share: share,
+                stops: stops,
+                unrelatedCount: count
+            )
+        }
         for rule in flag.targeting.rules where self.limits.last != [] {
             let share = flag.share(of: rule.serve)
+            if unrelatedCount == nil, self.isConcerned(by: rule.clauses) {
+                unrelatedCount = stops.count
+            }
             if share == .none {
                 let limits = self.limits(of: rule.clauses)
                 self.limits += limits.contains([]) ? [[]] : limits
                 if !limits.isEmpty { stopped = self.ahead.count }
+                if !self.excludesMembers(rule.clauses) { stops.append(rule.clauses) }
             } else if self.excludesMembers(rule.clauses) {
                 isNegated = true
             } else {
-                self.ahead.append(
-                    Giver(rule: rule, clauses: rule.clauses, share: share, behind: self.limits)
-                )
+                self.ahead.append(giver(rule, rule.clauses, share))
             }
         }
         guard self.limits.isEmpty || isNegated && self.limits.last != [] else {
             self.ahead.removeLast(self.ahead.count - stopped)
             return
         }
-        self.reachesRollout = true
-        let groups = FlagGroups(flag)
-        let condition = flag.audience.clauses + (groups.reachesRollout ? groups.main.condition : [])
         if flag.rollout > .none {
-            self.ahead.append(
-                Giver(rule: nil, clauses: condition, share: flag.rollout, behind: self.limits)
-            )
+            self.ahead.append(giver(nil, flag.audience.clauses, flag.rollout))
         }
-        self.limits = [[]]
+        (self.limits, self.reachesRollout) = ([[]], true)
     }
-
-    /// The segment, and those through which it stops the flag.
-    var path: Set<String> { Set(self.entrances.filter { !$1.isEmpty }.keys) }
 
     /// Whether no member meets a condition.
     mutating func excludesMembers(_ condition: [Clause]) -> Bool {
         condition.contains { $0.comparison == .segment && self.isMet($0) == false }
+    }
+
+    /// Whether a condition depends on the segment.
+    private mutating func isConcerned(by condition: [Clause]) -> Bool {
+        condition.segmentKeys.contains { key in
+            self.seen.insert(key).inserted
+                && (key == self.key
+                    || self.segments.rules(of: key).contains { self.isConcerned(by: $0) })
+        }
     }
 
     /// What a member must meet besides, to meet a condition by being one.
@@ -102,7 +123,12 @@ struct SegmentBlock {
         if let known = self.entrances[key] { return known }
         self.entrances[key] = []
         let all = self.segments.rules(of: key).flatMap { self.limits(of: $0) }
-        let found = all.contains([]) ? [[]] : Array(all.prefix(Self.limitsMax))
+        var found = all.contains([]) ? [[]] : Array(all.prefix(Self.limitsMax))
+        if !found.isEmpty, let segment = self.segments[key], !segment.excluded.isEmpty {
+            let excluded = segment.excluded.map(Value.string)
+            let others = Clause(attribute: segment.field, .isIn, excluded, isNegated: true)
+            found = found.map { $0 + [others] }
+        }
         self.entrances[key] = found
         return found
     }

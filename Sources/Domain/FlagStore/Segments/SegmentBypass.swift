@@ -1,5 +1,6 @@
 internal import BanderaReleases
 package import Flags
+internal import Merging
 
 /// The way in which a new version of a flag and its segments can take back edits of a segment that the flag has used.
 ///
@@ -24,7 +25,7 @@ package struct SegmentBypass: Hashable {
     package let isStop: Bool
     /// Whether the flag no longer names it in that role.
     package let isDropped: Bool
-    /// What is newly ahead of it, if it stops the flag and is not dropped.
+    /// The members who can newly get the flag, if it has stopped that; `nil` if it is dropped, unless that is part of a retreat.
     package private(set) var lead: SegmentLead?
     /// The other segments in its role; for stops only those that no group passes, each with the IDs that are newly ahead of it.
     private var others: [String: Set<Value>] = [:]
@@ -35,7 +36,7 @@ package struct SegmentBypass: Hashable {
     /// Those, and the others in its role that change.
     private let successors: Set<String>
     /// The IDs that the flag newly names itself, if the segment gave it.
-    package private(set) var named: Set<Value> = []
+    private var named: Set<Value> = []
     /// Those of its exclusions that the flag lacks, if that has taken over one of its rules.
     private var lostExclusions: Set<Value> = []
     /// The IDs for which the flag is off by name, and so needs no segment that stops it.
@@ -51,7 +52,16 @@ package struct SegmentBypass: Hashable {
         self.successors = self.new.union(all.filter { $0 != key && after.segments.isChanged($0) })
         self.isForAll = after.flag.rollout == .all && after.flag.rolloutAudience.isEverybody
         let lead = { SegmentLead(over: $0, in: after, replacing: key, in: before) }
-        if isStop, !self.isDropped { self.lead = lead(key) }
+        if isStop, !self.isDropped {
+            self.lead = lead(key)
+        } else if isStop, before.flag.isServing, !after.flag.isServing {
+            // The revert of a launch also takes its blocklist back.
+            self.lead = SegmentLead()
+        } else if isStop, self.new.isEmpty, case let rest = lead(key), rest.cause == nil,
+            FlagShares(before.flag).exceeds(FlagShares(after.flag))
+        {
+            self.lead = rest
+        }
         if isStop, self.lead?.isEmpty != true, let field = before.segments[key]?.field {
             self.excepted = after.exceptions(of: field).subtracting(after.testers(of: field))
         }
@@ -92,9 +102,7 @@ package struct SegmentBypass: Hashable {
     /// The entries whose edit it would take back, if somebody has made that.
     package func entries(_ edit: Edit, in after: SegmentIndex) -> Set<Value> {
         guard edit != .removed else {
-            let named =
-                self.isDropped
-                ? self.named.filter { !after.base.ids(of: self.key).contains($0) } : []
+            let named = self.named.filter { !after.base.ids(of: self.key).contains($0) }
             return after.members(of: self.successors, lackingIn: self.old).union(named)
         }
         guard edit == .excluded || self.isDropped || self.lead?.isEmpty == false else { return [] }

@@ -38,7 +38,8 @@ package struct SegmentLead: Hashable {
         self = search.run()
     }
 
-    fileprivate init() {}
+    /// That of a flag which is off.
+    init() {}
 
     /// Without the members who only might get the flag.
     var certain: SegmentLead {
@@ -77,9 +78,13 @@ private struct LeadSearch {
             self.lead.cause = .narrower
         }
         for limit in self.new.limits { self.follow(limit, gains: false) }
-        self.addExclusions()
+        let excluded = self.after.segments.entries(.excluded, of: self.new.key)
+        self.lead.ids.formUnion(
+            excluded.subtracting(self.before.segments.entries(.excluded, of: self.old.key))
+        )
         for giver in self.new.ahead where !self.old.limits.allSatisfy(giver.clauses.excludes) {
-            if self.old.ahead.contains(where: { $0.covers(giver) }) {
+            if let known = self.old.ahead.first(where: { $0.covers(giver) }) {
+                for shield in known.shields { self.follow(shield, gains: false) }
                 self.follow(giver.clauses, gains: true)
             } else if let rule = giver.rule {
                 let isList =
@@ -101,19 +106,6 @@ private struct LeadSearch {
 
     private mutating func note(_ cause: SegmentLead.Cause) {
         self.lead.cause = self.lead.cause ?? cause
-    }
-
-    /// Adds those whom the segment, or one around it, newly excludes.
-    private mutating func addExclusions() {
-        let (segments, known) = (self.after.segments, self.old.path)
-        for key in self.new.path.sorted() where segments.isChanged(key) || !known.contains(key) {
-            guard let field = segments[key]?.field else { continue }
-            var ids = segments.entries(.excluded, of: key)
-            for other in known where !ids.isEmpty && segments.base[other]?.field == field {
-                ids.subtract(segments.base.entries(.excluded, of: other))
-            }
-            self.add(ids, of: field)
-        }
     }
 
     /// Adds the values of a field that now reach the flag, unless the old version named them ahead too.
@@ -146,7 +138,7 @@ private struct LeadSearch {
     /// Adds the users who meet a condition because its segments have changed, or else those who cease to meet it.
     private mutating func follow(_ condition: [Clause], gains: Bool) {
         for clause in condition where clause.comparison == .segment {
-            for key in clause.texts where key != self.new.key {
+            for key in clause.texts where key != self.new.key || key != self.old.key {
                 self.follow(key, gains: gains != clause.isNegated)
             }
         }

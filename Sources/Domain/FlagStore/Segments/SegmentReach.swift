@@ -45,7 +45,7 @@ package struct SegmentReach {
     /// The same for the values of any field.
     func ids(of field: String, passing block: SegmentBlock, among ids: Set<Value>) -> Set<Value> {
         guard !ids.isEmpty else { return [] }
-        let lists = block.ahead.filter { $0.clauses.count == 1 && $0.behind.isEmpty }
+        let lists = block.ahead.filter { $0.clauses.count == 1 && $0.shields.isEmpty }
             .compactMap { self.lists(limiting: $0.clauses, to: field) }
         return (lists.joined() + [self.testers(of: field)]).reduce(into: []) {
             $0.formUnion($1.count < ids.count ? ids.intersection($1) : $1.intersection(ids))

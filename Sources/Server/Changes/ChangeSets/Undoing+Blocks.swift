@@ -15,8 +15,8 @@ extension Undoing {
         since changes: [PastChange]
     ) throws(Status) {
         let last = changes.map(\.revisions.upperBound).max() ?? .zero
-        // The undo of an exception for a segment is meant for its members.
-        let mayDrop = changes.allSatisfy { $0.source == ChangeSet.switchSource }
+        // The undo of an exception is meant for its users, also in a segment.
+        let isOfSwitch = changes.allSatisfy { $0.source == ChangeSet.switchSource }
         let store = self.context.store
         let lists = writes.map(\.part).filter { $0.object.kind == .segment }
         for place in Set(lists.compactMap(\.place)).union(self.reverted.keys).sorted() {
@@ -32,12 +32,13 @@ extension Undoing {
                 let old = SegmentReach(of: flag, in: index.base)
                 let new = SegmentReach(of: flags[key] ?? flag, in: index)
                 let object = ChangedObject(.flag, key.rawValue, in: place.environment)
-                for bypass in SegmentBypass.all(from: old, to: new)
-                where known.insert(bypass).inserted
-                    && !(mayDrop && bypass.isStop && bypass.isDropped)
-                {
+                for whole in SegmentBypass.all(from: old, to: new)
+                where known.insert(whole).inserted {
+                    guard let bypass = isOfSwitch && whole.isStop ? whole.byName : whole else {
+                        continue
+                    }
                     let ids = try self.ids(passing: bypass, in: place, index, since: last)
-                    try object.refuseUndo(for: ids, in: bypass.key)
+                    try object.refuseUndo(for: ids, in: bypass.key, isBlocklist: bypass.isStop)
                 }
                 guard !stated.isEmpty, !new.stopping.isEmpty else { continue }
                 for set in stops[object] ?? [] where set.revision > last {
@@ -67,14 +68,10 @@ extension Undoing {
             $0.revision > last && $0.source != UndoRequest.source
         }
         if !bypass.isStop {
-            let members = index.base.ids(of: bypass.key)
             search.add(.excluded, of: bypass.entries(.excluded, in: index))
-            search.add(
-                .removed,
-                of: bypass.entries(.removed, in: index).union(bypass.named.subtracting(members))
-            )
+            search.add(.removed, of: bypass.entries(.removed, in: index))
         } else {
-            search.add(.added, of: (bypass.byName ?? bypass).entries(.added, in: index))
+            search.add(.added, of: bypass.entries(.added, in: index))
         }
         try search.read(self.ledger, of: self.organization, at: self.context.store.applied)
         return Set(search.found.values.flatMap(\.entries))
@@ -83,11 +80,16 @@ extension Undoing {
 
 extension ChangedObject {
     /// Refuses an undo that gives this flag to some members whom a segment has kept from it.
-    fileprivate func refuseUndo(for members: Set<Value>, in segment: String) throws(Status) {
+    fileprivate func refuseUndo(
+        for members: Set<Value>,
+        in segment: String,
+        isBlocklist: Bool = false
+    ) throws(Status) {
         guard !members.isEmpty else { return }
         let name = Phrase.objectOf(self.phrase, self.environment)
+        let passing: Phrase = isBlocklist ? .undoPassesBlock : .undoPassesRemoval
         let cause =
-            members.subtracting([.null]).names.map { Phrase.undoPassesBlock(name, $0, segment) }
+            members.subtracting([.null]).names.map { passing(name, $0, segment) }
             ?? .ruleLeavesException(self.subject, segment)
         throw Status(Refusal(code: .illegalTransition, message: .nothingUndone(cause)))
     }

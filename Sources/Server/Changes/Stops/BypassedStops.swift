@@ -177,7 +177,7 @@ extension BypassedStops.Passage {
             "turn the flag off for it by name, or for the segment: "
             + "'bandera flag off \(self.flag) --segment \(key) -e \(self.files.place)'"
         guard edit != .removed else { return nil }
-        guard let lead = self.bypass.lead else {
+        guard let lead = self.bypass.lead, !self.bypass.isDropped else {
             return self.bypass.isStop && self.bypass.new.isEmpty && edit != .excluded
                 ? exception : nil
         }
@@ -186,7 +186,8 @@ extension BypassedStops.Passage {
         return switch lead.cause {
         case .attribute: "turn the flag off for it by name"
         case .narrower: exception
-        case .group: "\(first), and name companies only in rules"
+        case .group:
+            "\(first), and replace the targets and overrides of companies and plans by rules"
         case .rollout: first
         case nil: "neither name it ahead of segment \(key), nor exclude it there"
         }

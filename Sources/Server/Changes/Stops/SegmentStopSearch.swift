@@ -22,6 +22,8 @@ struct SegmentStopSearch: Sendable {
     private var asked: [Edit: [Value: Revision]] = [:]
     /// Those of `found` that somebody has asked for again.
     private var repeated: Set<Value> = []
+    /// The entries of `found` that people have put in a list, by the revisions of their edits.
+    private var made: [Revision: Set<Value>] = [:]
 
     /// `nil` if the other version has all exclusions, and all members of a segment for which a flag is off.
     ///
@@ -102,6 +104,9 @@ struct SegmentStopSearch: Sendable {
             let isEdit = without != .null || row.source == ChangeSet.listSource
             let staying = isEdit && self.mustStay(row) ? edited : Set(later.keys)
             guard !staying.isEmpty else { continue }
+            if edit != .removed, row.source == ChangeSet.listSource {
+                self.made[row.revision] = staying
+            }
             let revision = later.values.max() ?? row.revision
             self.found[edit, default: ([], revision)].entries += edit.entries(of: with)
                 .filter(staying.contains)
@@ -130,6 +135,10 @@ struct SegmentStopSearch: Sendable {
 
     /// Leaves the entries to the files of a source that has sent them, or has ceased to send a removed one.
     mutating func leave(_ sent: SentElements?) {
+        // Files that are older than an edit have had its IDs before, and have not taken it over.
+        for (revision, ids) in self.made where revision > sent?.revision ?? revision {
+            self.repeated.formUnion(ids)
+        }
         for (edit, found) in self.found {
             let entries = found.entries.filter {
                 self.repeated.contains($0)

@@ -60,6 +60,12 @@ extension Phrase {
     )
     static let undoPassesBlock = Phrase(
         en:
+            "somebody has kept {1} from {0} since, in segment {2}; to keep that, first turn the flag off for it by name",
+        es:
+            "alguien le quitó después {0} a {1}, en el segmento {2}; para conservarlo, apaga antes el flag para ese ID"
+    )
+    static let undoPassesRemoval = Phrase(
+        en:
             "somebody has kept {1} from {0} since, in segment {2}; take that back first, or use 'flag on'",
         es:
             "alguien le quitó después {0} a {1}, en el segmento {2}; revierte eso primero, o usa 'flag on'"
