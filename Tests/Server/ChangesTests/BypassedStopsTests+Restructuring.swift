@@ -151,11 +151,9 @@ extension BypassedStopsTests {
         #expect(try self.served("ana", "eva") == [false, true])
     }
 
-    @Test(
-        arguments: ["", "'stop: segment blocked and plan in FREE -> off'"],
-        ["--user ana", "--segment blocked"]
-    )
-    func anExceptionLetsFilesDropTheRuleOfABlocklist(rule: String, group: String) throws {
+    @Test(arguments: ["--user ana", "--segment blocked"])
+    func anExceptionLetsFilesNarrowTheRuleOfABlocklist(group: String) throws {
+        let rule = "'stop: segment blocked and plan in FREE -> off'"
         let commit = { (rules: String) in
             let fields = "rollout_percentage: 100, rules: [\(rules)]"
             return try self.send("apply --source git", ["blocked": ["bob"]], fields)
@@ -177,7 +175,8 @@ extension BypassedStopsTests {
             "change_set"
         ]
         try self.admin.run("segment add blocked ana")
-        #expect(try self.admin.refusal("undo \(id) --yes").contains(#"has kept "ana""#))
+        #expect(try self.admin.command("undo \(id) --yes").error.contains("stays off for segment"))
+        #expect(try self.served("ana") == [false])
     }
 
     @Test(arguments: ["100%", "--plan FREE"])

@@ -22,12 +22,12 @@ extension BypassedStopsTests {
 
     @Test(
         arguments: [
-            "rules: []", "rules: ['p: segment pilots -> on']",
+            "rules: []", "rules: ['p: segment pilots -> on']", "rules: ['q: role in STAFF -> on']",
             "enabled: false, rollout_percentage: 100",
         ],
         [false, true]
     )
-    func aLaunchIsRevertedWithItsBlocklist(before: String, byUndo: Bool) throws {
+    func aLaunchIsRevertedWithoutItsBlocks(before: String, byUndo: Bool) throws {
         try self.launch(before, pilots: "eva")
         let rules = "rules: ['stop: segment blocked -> off', 'paid: plan in PRO -> on']"
         let id = try JSON(parsing: self.launch(rules, pilots: "eva").output)["change_set"]
@@ -35,7 +35,10 @@ extension BypassedStopsTests {
         let outcome =
             try byUndo ? self.admin.outcome("undo \(id) --yes") : self.launch(before, pilots: "eva")
         #expect(outcome.status == 0, "\(outcome.error)")
-        #expect(try self.served("ana --plan PRO", "zoe --plan PRO") == [false, false])
+        #expect(try self.served("ana --plan PRO --role STAFF", "zoe --plan PRO") == [false, false])
+        try self.launch("rollout_percentage: 100", pilots: "eva")
+        let isOn = !before.contains("enabled") || !byUndo
+        #expect(try self.served("ana", "zoe") == [false, isOn])
     }
 
     @Test func aRevertGivesNoBlockedPilotTheFlag() throws {
@@ -43,7 +46,8 @@ extension BypassedStopsTests {
         let rules = "rules: ['stop: segment blocked -> off', \(pilots), 'paid: plan in PRO -> on']"
         try self.launch(rules, pilots: "ana")
         try self.admin.run("segment add blocked ana")
-        #expect(try self.launch("rules: [\(pilots)]", pilots: "ana").status != 0)
+        #expect(try self.launch("rules: [\(pilots)]", pilots: "ana").status == 0)
+        #expect(try self.served("ana", "zoe --plan PRO") == [false, false])
     }
 
     @Test func anUndoRestoresNoRuleThatPassesALaterBlock() throws {
@@ -72,5 +76,66 @@ extension BypassedStopsTests {
         let targets = ", targets: [{variation: 'on', values: [ana, eva]}]"
         #expect(try self.launch(rules + targets, pilots: "ana, eva").status != 0)
         #expect(try self.served("ana") == [false])
+    }
+
+    @Test(arguments: ["blocked", "pilots"])
+    func anUndoLeavesTheNewListThatSomebodyHasEdited(key: String) throws {
+        try self.send("apply", [:], "rules: []")
+        let rules = "rules: ['stop: segment blocked -> off', 'p: segment pilots -> on']"
+        let launch = try self.send("apply", ["blocked": [], "pilots": ["eva"]], rules)
+        try self.admin.run("segment add \(key) ana")
+        try self.admin.run("undo \(JSON(parsing: launch.output)["change_set"]) --yes")
+        #expect(try self.admin.run("segment list")["segments"].array.map(\.["key"].string) == [key])
+        #expect(try self.served("ana", "eva") == [false, false])
+    }
+
+    @Test func theEndOfACohortKnowsTheIDsOfFiles() throws {
+        let rules = "rules: ['p: segment pilots -> on']"
+        try self.launch(rules)
+        let id = try self.admin.command("segment add pilots -f - -o json", input: "ana\neva").json[
+            "id"
+        ]
+        try self.launch(rules, pilots: "ana")
+        let removal = try self.admin.command(
+            "segment remove pilots -f - --dry-run",
+            input: "ana\neva"
+        )
+        #expect(removal.error.contains(#"also loses "ana""#), "\(removal.error)")
+        try self.admin.run("undo \(id) --yes")
+        #expect(try self.served("ana", "eva") == [true, false])
+    }
+
+    @Test func theEndOfOneNewBlockNamesTheOlderOnes() throws {
+        try self.launch("rollout_percentage: 100, rules: ['segment blocked -> off']")
+        try self.admin.run("segment add blocked a b c")
+        try self.admin.command("segment add blocked -f -", input: "a\nb\nc\nd")
+        let removal = try self.admin.command("segment remove blocked -f -", input: "a\nb\nc\nd")
+        #expect(removal.error.contains(#"also loses "a", "b", "c""#), "\(removal.error)")
+    }
+
+    @Test(arguments: ["", "--source git", "--source git --prune", "--prune"])
+    func theRuleOfABlocklistStaysAsDrift(options: String) throws {
+        let commit = { (segments: [String: [String]], rule: String) in
+            try self.send("apply \(options)", segments, "rules: [\(rule)'p: plan in PRO -> on']")
+        }
+        _ = try commit(["blocked": ["bob"]], "'stop: segment blocked -> off', ")
+        try self.admin.run("segment add blocked ana")
+        for _ in 1...2 {
+            let outcome = try commit([:], "")
+            #expect(
+                outcome.status == 0 && outcome.error.contains("drift in rules"),
+                "\(outcome.error)"
+            )
+            #expect(try self.served("ana --plan PRO", "eva --plan PRO") == [false, true])
+        }
+        try self.admin.run("flag update pay --remove-rule stop")
+        #expect(try commit([:], "").status == 0 && self.served("ana --plan PRO") == [true])
+    }
+
+    @Test(arguments: ["rules: []", "enabled: false, rollout_percentage: 100"])
+    func aLaunchThatNegatesABlocklistIsReverted(before: String) throws {
+        try self.launch("rules: ['p: plan in PRO and not segment blocked -> on']")
+        try self.admin.run("segment add blocked ana")
+        #expect(try self.launch(before).status == 0 && self.served("eva --plan PRO") == [false])
     }
 }

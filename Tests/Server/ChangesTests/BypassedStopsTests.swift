@@ -76,7 +76,7 @@ struct BypassedStopsTests {
 
     @Test(
         arguments: [
-            Self.off(for: "fraud"), "rollout_percentage: 100",
+            Self.off(for: "fraud"),
             Self.off(for: "blocked") + ", targets: [{variation: 'on', values: [ana]}]",
             Self.off(for: "blocked")
                 + ", targets: [{variation: 'on', attribute: company, values: [globex]}]",
@@ -99,7 +99,11 @@ struct BypassedStopsTests {
         try self.block("--source git")
         let ids = (0..<17_000).map { "u\($0)" }.joined(separator: "\n")
         try self.admin.command("segment add blocked -f -", input: ids)
-        let refusal = try self.send("apply --source git --prune", [:], "rollout_percentage: 100")
+        let refusal = try self.send(
+            "apply --source git --prune",
+            ["fraud": []],
+            Self.off(for: "fraud")
+        )
         #expect(refusal.error.contains(#""ana", "#) && refusal.error.contains("(17001)"))
     }
 
@@ -138,7 +142,6 @@ struct BypassedStopsTests {
 
     @Test(
         arguments: [
-            "rules: ['pilot: segment pilots -> on']",
             "rules: ['pilot: segment pilots -> on', 'stop: segment blocked -> off']",
             "rules: ['stop: segment blocked -> off'], targets: [{variation: 'on', values: [ana]}]",
         ],

@@ -21,11 +21,12 @@ struct SegmentBlock {
         /// Whether it gives the flag to every member to whom another does, as long as their segments stay.
         func covers(_ other: Giver) -> Bool {
             self.share >= other.share && other.clauses.implies(self.clauses)
-                && self.shields.allSatisfy { other.stops.contains(where: $0.implies) }
+                && (self.stops == other.stops
+                    || SegmentBlock.are(self.shields, within: other.stops))
         }
     }
 
-    /// Bounds the conditions that are told apart for one segment.
+    /// Bounds the conditions that are compared one by one; more count as unrelated.
     private static let limitsMax = 16
 
     let key: String
@@ -64,7 +65,7 @@ struct SegmentBlock {
             }
             if share == .none {
                 let limits = self.limits(of: rule.clauses)
-                self.limits += limits.contains([]) ? [[]] : limits
+                self.limits += limits
                 if !limits.isEmpty { stopped = self.ahead.count }
                 if !self.excludesMembers(rule.clauses) { stops.append(rule.clauses) }
             } else if self.excludesMembers(rule.clauses) {
@@ -81,6 +82,26 @@ struct SegmentBlock {
             self.ahead.append(giver(nil, flag.audience.clauses, flag.rollout))
         }
         (self.limits, self.reachesRollout) = ([[]], true)
+    }
+
+    /// Whether the users of some conditions all meet one of some others.
+    private static func are(
+        _ conditions: some Collection<[Clause]>,
+        within others: [[Clause]]
+    ) -> Bool {
+        conditions.count <= Self.limitsMax
+            && conditions.allSatisfy { others.contains(where: $0.implies) }
+    }
+
+    /// Whether it stops all members whom an earlier version has stopped within its audience.
+    func stopsAll(of earlier: SegmentBlock, in audience: [Clause]) -> Bool {
+        self.limits == earlier.limits || self.limits.last == []
+            || Self.are(earlier.limits.map { $0 + audience }, within: self.limits)
+    }
+
+    /// Whether it stops none of the members who meet a condition.
+    func spares(_ condition: [Clause]) -> Bool {
+        self.limits.count <= Self.limitsMax && self.limits.allSatisfy(condition.excludes)
     }
 
     /// Whether no member meets a condition.
@@ -108,7 +129,7 @@ struct SegmentBlock {
                 limits += clause.texts.flatMap { self.entrances(to: $0) }.map { $0 + rest }
             }
         }
-        return limits
+        return limits.contains([]) ? [[]] : Array(limits.prefix(Self.limitsMax))
     }
 
     /// Whether all members meet a clause about segments, or none; `nil` if they differ.

@@ -25,7 +25,7 @@ package struct SegmentBypass: Hashable {
     package let isStop: Bool
     /// Whether the flag no longer names it in that role.
     package let isDropped: Bool
-    /// The members who can newly get the flag, if it has stopped that; `nil` if it is dropped, unless that is part of a retreat.
+    /// The members who can newly get the flag, if it has stopped that; `nil` if it is dropped, unless a launch is reverted.
     package private(set) var lead: SegmentLead?
     /// The other segments in its role; for stops only those that no group passes, each with the IDs that are newly ahead of it.
     private var others: [String: Set<Value>] = [:]

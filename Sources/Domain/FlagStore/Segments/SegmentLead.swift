@@ -58,6 +58,8 @@ private struct LeadSearch {
     private var lead = SegmentLead()
     /// The segments so far whose new members reach the flag, and those whose former members do.
     private var seen: [Bool: Set<String>] = [:]
+    /// For each field so far, the lists that the old version had ahead.
+    private var named: [String: [Set<Value>]] = [:]
 
     init(
         over stop: String,
@@ -72,9 +74,7 @@ private struct LeadSearch {
     }
 
     mutating func run() -> SegmentLead {
-        let audience = self.before.flag.audience.clauses
-        if !self.old.limits.allSatisfy({ self.new.limits.contains(where: ($0 + audience).implies) })
-        {
+        if !self.new.stopsAll(of: self.old, in: self.before.flag.audience.clauses) {
             self.lead.cause = .narrower
         }
         for limit in self.new.limits { self.follow(limit, gains: false) }
@@ -82,7 +82,7 @@ private struct LeadSearch {
         self.lead.ids.formUnion(
             excluded.subtracting(self.before.segments.entries(.excluded, of: self.old.key))
         )
-        for giver in self.new.ahead where !self.old.limits.allSatisfy(giver.clauses.excludes) {
+        for giver in self.new.ahead where !self.old.spares(giver.clauses) {
             if let known = self.old.ahead.first(where: { $0.covers(giver) }) {
                 for shield in known.shields { self.follow(shield, gains: false) }
                 self.follow(giver.clauses, gains: true)
@@ -110,7 +110,10 @@ private struct LeadSearch {
 
     /// Adds the values of a field that now reach the flag, unless the old version named them ahead too.
     private mutating func add(_ values: Set<Value>, of field: String, isList: Bool = true) {
-        let new = values.subtracting(self.before.ids(of: field, passing: self.old, among: values))
+        guard !values.isEmpty else { return }
+        let lists = self.named[field] ?? self.before.lists(of: field, passing: self.old)
+        self.named[field] = lists
+        let new = values.subtracting(values.members(of: lists))
         if field == self.field {
             self.lead.ids.formUnion(new)
         } else if !new.isEmpty, isList, field == Flag.targetingKeyName {
@@ -124,10 +127,10 @@ private struct LeadSearch {
     ///
     /// - Parameter isList: whether its single users are testers, and no new segment.
     private mutating func add(_ condition: [Clause], isList: Bool) {
-        let named = condition.compactMap {
+        let fields = condition.compactMap {
             $0.listedField ?? $0.texts.first.flatMap { self.after.segments[$0]?.field }
         }
-        for field in [self.field, Flag.targetingKeyName] + named {
+        for field in [self.field, Flag.targetingKeyName] + fields {
             guard let lists = self.after.lists(limiting: condition, to: field) else { continue }
             for list in lists { self.add(list, of: field, isList: isList) }
             return

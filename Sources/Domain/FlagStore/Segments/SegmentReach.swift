@@ -39,17 +39,15 @@ package struct SegmentReach {
     package func ids(passing key: String, among ids: Set<Value>) -> Set<Value> {
         guard !ids.isEmpty, let field = self.segments[key]?.field else { return [] }
         let block = SegmentBlock(of: key, in: self.flag, self.segments)
-        return self.ids(of: field, passing: block, among: ids)
+        return ids.members(of: self.lists(of: field, passing: block))
     }
 
-    /// The same for the values of any field.
-    func ids(of field: String, passing block: SegmentBlock, among ids: Set<Value>) -> Set<Value> {
-        guard !ids.isEmpty else { return [] }
-        let lists = block.ahead.filter { $0.clauses.count == 1 && $0.shields.isEmpty }
-            .compactMap { self.lists(limiting: $0.clauses, to: field) }
-        return (lists.joined() + [self.testers(of: field)]).reduce(into: []) {
-            $0.formUnion($1.count < ids.count ? ids.intersection($1) : $1.intersection(ids))
-        }
+    /// The lists of a field's values that get the flag although a segment stops it.
+    func lists(of field: String, passing block: SegmentBlock) -> [Set<Value>] {
+        let plain = block.ahead.filter { $0.clauses.count == 1 && $0.shields.isEmpty }
+        return plain.flatMap { self.lists(limiting: $0.clauses, to: field) ?? [] } + [
+            self.testers(of: field)
+        ]
     }
 
     /// Whether the members of one of `stopping` can get the flag because only some of its rules negate the segment.
@@ -197,6 +195,15 @@ package struct SegmentReach {
                 self.segments.ids(of: $0).subtracting(self.segments.entries(.excluded, of: $0))
             }
         }.first
+    }
+}
+
+extension Set<Value> {
+    /// Those that one of some lists has.
+    func members(of lists: [Set<Value>]) -> Set<Value> {
+        lists.reduce(into: []) {
+            $0.formUnion($1.count < self.count ? self.intersection($1) : $1.intersection(self))
+        }
     }
 }
 

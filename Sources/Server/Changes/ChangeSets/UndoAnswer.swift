@@ -49,7 +49,12 @@ extension UndoRequest: ChangeSetRequest {
             }
             throw Status(Refusal(code: .illegalTransition, message: .releaseStepStays(asked)))
         }
-        var undoing = Undoing(context: context, ledger: ledger, organization: self.organization)
+        var undoing = Undoing(
+            context: context,
+            ledger: ledger,
+            organization: self.organization,
+            changed: Set(changes.map(\.object))
+        )
         for change in changes.reversed() { try undoing.add(change) }
         try self.checkEnvironments(of: changes, id: asked)
         var draft = ChangeDraft(try undoing.writes(), source: Self.source)

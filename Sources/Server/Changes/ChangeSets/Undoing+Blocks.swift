@@ -9,6 +9,46 @@ internal import Service
 
 /// The later decisions in other segments, which no merge of one object can see.
 extension Undoing {
+    /// The result for a flag, with the rules of the blocklists to which somebody has added since its change.
+    mutating func keepingBlocks(
+        of present: Flag,
+        in wanted: FlagDefinition,
+        _ change: PastChange,
+        in place: EnvironmentID
+    ) throws(Status) -> FlagDefinition {
+        guard change.source != ChangeSet.switchSource else { return wanted }
+        let (index, result) = (self.context.store.segments(of: place), present.with(wanted))
+        let last = change.revisions.upperBound
+        var staying: Set<FlagStop> = []
+        for block in DroppedBlock.all(
+            from: present,
+            to: result,
+            in: place,
+            index,
+            isChanged: self.changed.contains
+        ) {
+            for segment in block.segments where !staying.contains(block.stop) {
+                var search = SegmentStopSearch(
+                    ofMembersOf: segment,
+                    index,
+                    mustStay: Self.isDecision(after: last)
+                )
+                try search.read(self.ledger, of: self.organization, at: self.context.store.applied)
+                guard !search.found.isEmpty else { continue }
+                staying.insert(block.stop)
+                self.warnings.append(.blockStays(change.object.phrase, segment.subject))
+            }
+        }
+        var flag = wanted
+        flag.keep(staying, of: present, against: result, kept: [])
+        return flag
+    }
+
+    /// Whether a row is a decision after some revision.
+    private static func isDecision(after last: Revision) -> @Sendable (ObjectRow) -> Bool {
+        { $0.revision > last && $0.source != UndoRequest.source }
+    }
+
     /// Refuses writes that give a flag to somebody whom a person has kept from it after some changes.
     func checkLaterBlocks(
         passedBy writes: [WriteRequest],
@@ -63,10 +103,9 @@ extension Undoing {
         since last: Revision
     ) throws(Status) -> Set<Value> {
         var search = SegmentStopSearch(
-            in: ChangedObject(.segment, bypass.key, in: place.environment)
-        ) {
-            $0.revision > last && $0.source != UndoRequest.source
-        }
+            in: ChangedObject(.segment, bypass.key, in: place.environment),
+            mustStay: Self.isDecision(after: last)
+        )
         if !bypass.isStop {
             search.add(.excluded, of: bypass.entries(.excluded, in: index))
             search.add(.removed, of: bypass.entries(.removed, in: index))

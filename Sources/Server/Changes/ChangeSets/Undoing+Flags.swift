@@ -56,6 +56,7 @@ extension Undoing {
             in: environment
         )
         .definition
+        wanted = try self.keepingBlocks(of: present, in: wanted, change, in: environment)
         try since.checkStops(lackingIn: wanted)
         try self.checkAdoptedStops(
             of: present,

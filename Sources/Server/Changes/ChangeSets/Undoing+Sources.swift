@@ -7,7 +7,7 @@ internal import Ledger
 internal import Merging
 internal import Service
 
-/// A commit writes nothing for an element that a person has removed or blocked already. It stays so if that person undoes their change.
+/// A commit writes nothing for an element that a person has removed or added already. It stays so if that person undoes their change.
 extension Undoing {
     /// The result for a flag, without the elements that its source has removed.
     mutating func followingSource(
@@ -37,15 +37,9 @@ extension Undoing {
         guard let sent = self.sent(for: change) else { return wanted }
         let name = ObjectFields.included
         let (old, new) = (IDSet(present.included).values, IDSet(wanted.included).values)
-        let place = EnvironmentID(
-            organization: self.organization,
-            environment: change.object.environment
-        )
-        let blocks =
-            self.context.store.isBlocklist(present.key, in: place)
-            ? old.subtracting(new).filter { sent.contains($0, in: name) } : []
+        let shared = old.subtracting(new).filter { sent.contains($0, in: name) }
         var search = RemovalSearch(
-            open: new.subtracting(old).filter { !sent.contains($0, in: name) }.union(blocks)
+            open: new.subtracting(old).filter { !sent.contains($0, in: name) }.union(shared)
         )
         guard !search.open.isEmpty else { return wanted }
         try Status.reading { () throws(LedgerError) in
@@ -66,10 +60,10 @@ extension Undoing {
         self.warn(of: wanted.included.filter(isRemoved), change, sent)
         result.included.removeAll(where: isRemoved)
         // The source has them, and has never had to write them.
-        let adopted = search.open.intersection(blocks)
+        let adopted = search.open.intersection(shared)
         guard let names = adopted.names else { return result }
         result.included += present.included.filter { adopted.contains(.string($0)) }
-        self.warnings.append(.staysBlocked(names, change.object.phrase, sent.source))
+        self.warnings.append(.staysAdded(names, change.object.phrase, sent.source))
         return result
     }
 

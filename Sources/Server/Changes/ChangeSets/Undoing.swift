@@ -26,6 +26,8 @@ struct Undoing {
     let context: PlanningContext
     let ledger: Ledger
     let organization: String
+    /// The objects of the changes.
+    let changed: Set<ChangedObject>
     var stages: [Stage: [WriteRequest]] = [:]
     var warnings: [Phrase] = []
     /// The flags that get earlier values, as they will be.
@@ -201,6 +203,12 @@ struct Undoing {
         // An object that comes or goes as a whole conflicts with every later change.
         if earlier == nil || change.after == nil {
             conflicts = Set(present.keys).union(after.keys).filter { present[$0] != after[$0] }
+        }
+        // A list that people have edited since keeps nobody from taking back the flags that came with it.
+        if earlier == nil, !conflicts.isEmpty, change.object.kind == .segment,
+            self.changed.contains(where: { $0.kind == .flag })
+        {
+            return self.warnings.append(.editedListStays(change.object.phrase))
         }
         try change.checkUnchanged(conflicts.sorted())
         let isPlan = change.object.kind == .plan

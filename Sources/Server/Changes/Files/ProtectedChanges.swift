@@ -16,6 +16,10 @@ struct ProtectedChanges: Sendable {
     private var searches: [ChangedObject: FieldSearch] = [:]
     /// By the segment that is stored.
     private var segments: [ChangedObject: SegmentStopSearch] = [:]
+    /// By their flags.
+    private var dropped: [ChangedObject: [DroppedBlock]] = [:]
+    /// The searches in their segments.
+    private var blocklists: [ChangedObject: SegmentStopSearch] = [:]
     private var bypasses = BypassSearches()
     private var awaited = AwaitedIDs()
 
@@ -121,6 +125,37 @@ struct ProtectedChanges: Sendable {
             in: context
         )
         self.takeSchedules(after: time, about: wholes, from: earlier.store)
+        self.findDroppedBlocks(among: readable, about: wholes, for: request)
+    }
+
+    private mutating func findDroppedBlocks(
+        among differences: [ObjectChange],
+        about wholes: Set<ChangedObject>,
+        for request: ApplyRequest
+    ) {
+        for change in differences {
+            guard let stops = self.searches[change.object]?.stops else { continue }
+            let place = EnvironmentID(
+                organization: self.owner,
+                environment: change.object.environment
+            )
+            let index = self.context.store.segments(of: place)
+            let blocks = DroppedBlock.all(
+                from: stops.present,
+                to: stops.other,
+                in: place,
+                index,
+                isChanged: wholes.contains
+            )
+            self.dropped[change.object] = blocks.isEmpty ? nil : blocks
+            for segment in blocks.flatMap(\.segments) where self.blocklists[segment] == nil {
+                self.blocklists[segment] = SegmentStopSearch(
+                    ofMembersOf: segment,
+                    index,
+                    mustStay: change.keepsStops(for: request, by: self.context.caller)
+                )
+            }
+        }
     }
 
     /// Compares the differences with the schedules of some flags and whole segments; `nil` is now.
@@ -200,6 +235,15 @@ struct ProtectedChanges: Sendable {
         let segments = try self.stops(self.segments, reading: ledger, leaving: sent)
         for object in searches.filter({ $1.stops?.found.isEmpty == false }).keys {
             if let elements = sent(object) { searches[object]?.stops?.leave(elements) }
+        }
+        let blocklists = try self.stops(self.blocklists, reading: ledger, leaving: sent)
+        for (flag, blocks) in self.dropped {
+            for block in blocks {
+                let edits = block.segments.compactMap { blocklists[$0] }.flatMap(\.found.values)
+                if let last = edits.map(\.revision).max() {
+                    searches[flag]?.stops?.keep(block, for: last)
+                }
+            }
         }
         var causes: DriftCauses = searches.compactMapValues { search in
             let whole = ObjectFields.existence

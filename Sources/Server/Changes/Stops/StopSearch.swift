@@ -76,6 +76,11 @@ struct StopSearch: Sendable {
         self.rules.flatMap { rule, revision in rule.clauses.segmentKeys.map { ($0, revision) } }
     }
 
+    /// Keeps the rule of a blocklist for the revision that has added to it.
+    mutating func keep(_ block: DroppedBlock, for revision: Revision) {
+        self.found[block.stop] = (Flag.Field.rules.rawValue, revision)
+    }
+
     /// Leaves the stops of lists that a source has sent to its files.
     mutating func leave(_ sent: SentElements) {
         for row in FlagRanking(self.present).rows {

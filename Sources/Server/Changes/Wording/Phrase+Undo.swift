@@ -74,7 +74,15 @@ extension Phrase {
         en: "this leaves out {0}, which somebody has edited again in {1} since",
         es: "esto omite a {0}, que alguien volvió a editar después en {1}"
     )
-    static let staysBlocked = Phrase(
+    static let blockStays = Phrase(
+        en: "{0} stays off for segment {1}, to which somebody has added since",
+        es: "{0} sigue apagado para el segmento {1}, al que alguien agregó entradas después"
+    )
+    static let editedListStays = Phrase(
+        en: "{0} is not removed, because somebody has edited it since",
+        es: "{0} no se elimina, porque alguien lo editó después"
+    )
+    static let staysAdded = Phrase(
         en: "{1} keeps {0}, which the source {2} has added too",
         es: "{1} conserva a {0}, que la fuente {2} también agregó"
     )

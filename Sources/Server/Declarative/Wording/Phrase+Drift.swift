@@ -82,9 +82,9 @@ extension Phrase {
     )
     static let driftOfEmergency = Phrase(
         en:
-            "drift in {0}: not applied, because the flag was rolled back; to release it again, reopen it and then use overwrite",
+            "drift in {0}: not applied, because the flag was rolled back; to release it again, use 'flag on --after-rollback', which keeps its exceptions",
         es:
-            "drift en {0}: no se aplica, porque se hizo un rollback del flag; para lanzarlo de nuevo, reábrelo y luego usa overwrite"
+            "drift en {0}: no se aplica, porque se hizo un rollback del flag; para lanzarlo de nuevo, usa 'flag on --after-rollback', que conserva sus excepciones"
     )
     static let driftOfSchedule = Phrase(
         en:
