@@ -220,4 +220,19 @@ struct SourceAudienceTests {
         #expect(warnings.contains("one of several groups"))
         #expect(try self.served("C") == [0])
     }
+
+    @Test(arguments: [false, true]) func aShareThatWaitsEndsNoLimitOfAPerson(waits: Bool) throws {
+        let commit = { (share: Int, options: String) in
+            let file =
+                "flags: [{key: pay, enabled: true, status: active, rollout_percentage: \(share)}]"
+            try self.admin.command("apply -f - --source git \(options)", input: file)
+        }
+        _ = try commit(0, "")
+        try self.run("update pay --target-plans A")
+        if waits { _ = try commit(80, "--at 3h") }
+        for _ in 1...2 {
+            _ = try commit(100, "")
+            #expect(try self.served("A", "B") == [40, 0])
+        }
+    }
 }

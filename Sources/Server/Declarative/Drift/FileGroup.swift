@@ -128,9 +128,10 @@ struct FileGroup {
             ),
             isStated: { keys.contains(ListElement.all(in: [$0.document])[0].key) },
             hasStatedShare: !hasEarlyAccess
-                && base.matches(
+                && base.hasStated(
                     Flag.Field.rollout.rawValue,
-                    in: ObjectFields(flag.definition.document)
+                    in: ObjectFields(flag.definition.document),
+                    hasRun
                 )
         )
     }

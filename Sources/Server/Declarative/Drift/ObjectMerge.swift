@@ -88,7 +88,7 @@ struct ObjectMerge {
             self.edit = SourceEdit(base: base, file: file, hasGroups: flag?.hasGroupRules == true)
         }
         let (movesOtherShare, endedCopies) = (
-            self.movesOtherShare(isOwed), self.endedCopies(in: flag)
+            self.movesOtherShare(hasRun, isOwed), self.endedCopies(in: flag)
         )
         for name in self.live.written(by: self.wanted).union(movesOtherShare ? [Self.rollout] : [])
             .sorted()
@@ -112,7 +112,8 @@ struct ObjectMerge {
     var isLeftOut: Bool { self.causes[ObjectFields.existence] != nil }
 
     /// Whether the files change a rollout that others have made the share of another group.
-    private func movesOtherShare(_ isOwed: SourceMerge.IsOwed) -> Bool {
+    private func movesOtherShare(_ hasRun: SourceMerge.HasRun, _ isOwed: SourceMerge.IsOwed) -> Bool
+    {
         guard let base, let change, !self.overwrites, self.object.kind == .flag,
             [self.live, self.wanted].allSatisfy({ $0[ObjectFields.existence] != nil }),
             !base.matches(Self.rollout, in: self.file), self.view?.group == nil
@@ -125,7 +126,7 @@ struct ObjectMerge {
         // The switch gives its first group the audience and the rollout.
         let fields: [Flag.Field] =
             [.rules]
-            + (base.matches(Self.rollout, in: self.live)
+            + (base.hasStated(Self.rollout, in: self.live, hasRun)
                 ? [] : Flag.audienceFields.inOrder)
         return fields.map(\.rawValue).contains { name in
             (base.matches(name, in: self.file) || name == rules && !hasOwnGroups)

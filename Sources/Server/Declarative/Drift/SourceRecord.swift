@@ -232,6 +232,13 @@ struct SourceRecord: Equatable, Sendable {
         self.hashes[Self.key(name)] == Self.hash(of: name, in: fields)
     }
 
+    /// Whether the value of a field in the cluster is that of the last files, or of the last that took effect.
+    func hasStated(_ name: String, in live: ObjectFields, _ hasRun: SourceMerge.HasRun) -> Bool {
+        let present = Self.hash(of: name, in: live)
+        return self.matches(name, in: live)
+            || self.settled(Self.key(name), present: present, hasRun) == present
+    }
+
     /// The hash of a field; `nil` if it is empty.
     static func hash(of name: String, in fields: ObjectFields) -> String? {
         fields[name].map(ListDigest.hash)
