@@ -41,11 +41,12 @@ struct SegmentBlock {
     private var entrances: [String: [[Clause]]]
     /// For each segment so far, whether no member is in it.
     private var closed: [String: Bool] = [:]
-    /// The segments that `isConcerned` has searched in vain.
-    private var seen: Set<String> = []
+    /// For each segment so far, whether it depends on this one.
+    private var concerned: [String: Bool]
 
     init(of key: String, in flag: Flag, _ segments: SegmentIndex) {
         (self.key, self.segments, self.entrances) = (key, segments, [key: [[]]])
+        self.concerned = [key: true]
         var (stopped, isNegated) = (0, false)
         var (stops, unrelatedCount): ([[Clause]], Int?) = ([], nil)
         func giver(_ rule: Rule?, _ clauses: [Clause], _ share: RolloutPercentage) -> Giver {
@@ -60,16 +61,18 @@ struct SegmentBlock {
         }
         for rule in flag.targeting.rules where self.limits.last != [] {
             let share = flag.share(of: rule.serve)
-            if unrelatedCount == nil, self.isConcerned(by: rule.clauses) {
-                unrelatedCount = stops.count
-            }
-            if share == .none {
-                let limits = self.limits(of: rule.clauses)
-                self.limits += limits
-                if !limits.isEmpty { stopped = self.ahead.count }
-                if !self.excludesMembers(rule.clauses) { stops.append(rule.clauses) }
-            } else if self.excludesMembers(rule.clauses) {
+            let isConcerned = self.isConcerned(by: rule.clauses)
+            if isConcerned { unrelatedCount = unrelatedCount ?? stops.count }
+            let limits = share == .none ? self.limits(of: rule.clauses) : []
+            self.limits += limits
+            if !limits.isEmpty {
+                stopped = self.ahead.count
+            } else if isConcerned {
                 isNegated = true
+            }
+            guard !self.excludesMembers(rule.clauses) else { continue }
+            if share == .none {
+                stops.append(rule.clauses)
             } else {
                 self.ahead.append(giver(rule, rule.clauses, share))
             }
@@ -112,9 +115,11 @@ struct SegmentBlock {
     /// Whether a condition depends on the segment.
     private mutating func isConcerned(by condition: [Clause]) -> Bool {
         condition.segmentKeys.contains { key in
-            self.seen.insert(key).inserted
-                && (key == self.key
-                    || self.segments.rules(of: key).contains { self.isConcerned(by: $0) })
+            if let known = self.concerned[key] { return known }
+            self.concerned[key] = false
+            let isConcerned = self.segments.rules(of: key).contains { self.isConcerned(by: $0) }
+            self.concerned[key] = isConcerned
+            return isConcerned
         }
     }
 
