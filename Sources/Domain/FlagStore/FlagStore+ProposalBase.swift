@@ -43,7 +43,7 @@ extension FlagStore {
             guard let segment = self.segment(environment, key) else {
                 return .segmentRemoved(key)
             }
-            if segment.revision > proposal.id, !self.approvesEdits(of: key, in: environment) {
+            if segment.revision > proposal.id, !self.guardsEdits(of: key, in: environment) {
                 let name = self.rules.mergesWaitingChanges ? segment.definition.wholeKey : key
                 return .wasChanged(Phrase.segment(name))
             }
@@ -54,9 +54,8 @@ extension FlagStore {
         return nil
     }
 
-    /// Whether each edit of a segment needs approvals of its own, so that a proposal need not vouch for its members.
-    private func approvesEdits(of segment: String, in environment: EnvironmentID) -> Bool {
-        self.rules.mergesWaitingChanges && self.approvals(of: environment) > 0
-            && self.isServed(segment: segment, in: environment)
+    /// Whether each edit of a segment needs the permission and the approvals of a release, so that a proposal need not vouch for its members.
+    func guardsEdits(of segment: String, in environment: EnvironmentID) -> Bool {
+        self.rules.mergesWaitingChanges && self.isServed(segment: segment, in: environment)
     }
 }

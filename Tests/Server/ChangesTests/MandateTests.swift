@@ -88,12 +88,24 @@ struct MandateTests {
         #expect(try team.warnings("flag rollout pay 50").contains("this stops change set \(later)"))
     }
 
-    @Test func aSegmentNamesTheProposedReleaseThatItOutdates() throws {
+    @Test func aProposedReleaseOutlastsAnEditOfItsLiveSegment() throws {
         let team = try ReleaseTeam()
         let segment = "\(Acme.production)/segments/beta"
         try team.admin.send("PUT", segment, ["included": ["u1"]])
         try team.admin.updateFlag("pay", ["rules": .rules(forSegment: "beta")])
         let id = try team.ana.run("release start pay --steps 20%:1h,100% --propose")["proposal"]
+        try team.admin.send("PUT", segment, ["included": ["u2"]])
+        try team.ben.run("proposal approve \(id) --yes")
+        #expect(try team.rollout() == 20)
+    }
+
+    @Test func aSegmentThatNoFlagServesNamesTheProposalThatItOutdates() throws {
+        let team = try ReleaseTeam()
+        let segment = "\(Acme.production)/segments/beta"
+        try team.admin.send("PUT", segment, ["included": ["u1"]])
+        let id = try team.ana.run("flag update pay --propose --add-rule", "segment beta -> on")[
+            "proposal"
+        ]
         let answer = try team.admin.send("PUT", segment, ["included": ["u2"]])
         #expect(answer["warnings"].description.contains("this stops proposal \(id)"))
     }

@@ -15,7 +15,7 @@ struct ConflictSearch {
     private let origin: ChangeOrigin
     private let applied: ChangeSet?
     private let merges: Bool
-    /// The changed segments, each with the objects that it alters without approvals.
+    /// The changed segments whose edit can need less than a release, each with the objects that it then alters.
     private let segments: [Influence]
     /// The rollbacks, each with the flags that need its flag.
     private let rollbacks: [Influence]
@@ -34,7 +34,13 @@ struct ConflictSearch {
         guard !changes.isEmpty || stop != nil || block != nil else { return nil }
         (self.store, self.effects, self.changes, self.origin) = (store, effects, changes, origin)
         (self.applied, self.merges, self.stop, self.block) = (applied, merges, stop, block)
-        self.segments = changes.filter { $0.key.kind == .segment }.flatMap(\.value).map {
+        let lists = changes.filter { object, _ in
+            let place = EnvironmentID(organization: owner, environment: object.environment)
+            return object.kind == .segment
+                && (store.approvals(of: place) > 0
+                    || !store.guardsEdits(of: object.subject, in: place))
+        }
+        self.segments = lists.flatMap(\.value).map {
             ($0, store.unguardedUsers(of: $0.object, in: owner))
         }
         self.rollbacks = changes.values.joined().filter {
