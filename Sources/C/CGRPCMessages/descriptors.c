@@ -8893,7 +8893,7 @@ static const cgrpc_file files[] = {
         "\030CHANGE_SET_STATE_APPLIED\020\004\022\036\012"
         "\032CHANGE_SET_STATE_CANCELLED\020\005\022\033\012"
         "\027CHANGE_SET_STATE_FAILED\020\006\032\000Bh\012"
-        "\020bandera.flags.v1B\017ChangeSetsProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\375%\012"
+        "\020bandera.flags.v1B\017ChangeSetsProtoP\001Z.bandera.example/proto/bandera/flags/v1;flagsv1\252\002\020Bandera.Flags.V1J\213&\012"
         "a\012"
         "\001\014\022\003\000\000\000\032W Change sets: changes of one organization that take effect together, at once or later.\012"
         "\012"
@@ -9014,8 +9014,8 @@ static const cgrpc_file files[] = {
         "p\012"
         "\004\004\000\002\035\022\003\000\000\000\032c In a list of sets, the number of IDs that a waiting edit of a segment adds, removes and excludes.\012"
         "\012"
-        "~\012"
-        "\004\004\000\002\036\022\003\000\000\000\032q For an applied edit of a segment: the IDs that it found added or removed already, unless they are more than 64.\012"
+        "\213\001\012"
+        "\004\004\000\002\036\022\003\000\000\000\032~ For an applied edit of a segment: the IDs that it found added or removed already. Answers and the history omit more than 64.\012"
         "\012"
         "'\012"
         "\004\004\000\002\037\022\003\000\000\000\032\032 The same for exclusions.\012"
@@ -9089,7 +9089,7 @@ static const cgrpc_file files[] = {
         "K\012"
         "\004\004\003\002\010\022\003\000\000\000\032> The first ID of a segment for which the two do the opposite.\012"
         "b\006proto3",
-        7163,
+        7177,
     },
     {
         "bandera/client/v1/changes.proto",

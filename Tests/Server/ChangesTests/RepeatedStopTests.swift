@@ -165,4 +165,44 @@ struct RepeatedStopTests {
             )
         )
     }
+
+    @Test func filesStopAScheduledStartToo() throws {
+        try self.admin.run("flag off pay")
+        let id = try self.admin.run("flag on pay --at 1h")["id"]
+        let refusal = try self.bob.refusal("flag disable pay --propose")
+        #expect(refusal.contains("to stop change set \(id)"), "\(refusal)")
+        let warnings = try self.commit("enabled: false")
+        #expect(
+            warnings.contains("this stops change set \(id)") && !warnings.contains("still"),
+            "\(warnings)"
+        )
+        #expect(try !self.gets(after: 1))
+    }
+
+    @Test func filesEndTheirOwnRepetition() throws {
+        try self.admin.run("flag off pay")
+        try self.admin.run("flag on pay --at 1h")
+        try self.commit("enabled: false")
+        try self.commit()
+        #expect(try self.gets())
+    }
+
+    @Test(arguments: ["--at 1h", "--propose"])
+    func aNewTesterIsToldOfTheExceptionThatHePasses(option: String) throws {
+        let id = try self.bob.run("flag off pay --company c1 \(option)")["id"]
+        let warnings = try self.commit("enabled: true, targets: [{variation: 'on', values: [eva]}]")
+        #expect(warnings.contains("change set \(id) will turn pay off"), "\(warnings)")
+    }
+
+    @Test(
+        arguments: ["add block eva", "remove beta ana"],
+        ["on pay --plan PRO", "update pay --rollout 20"]
+    )
+    func anEditOfALiveListOutdatesNoProposal(edit: String, change: String) throws {
+        try self.bob.run("flag \(change) --propose")
+        try self.admin.run("segment \(edit)")
+        let id = try self.admin.run("proposal list")["proposals"][0]["id"]
+        let outcome = try self.admin.addMember("eva").outcome("proposal approve \(id) --yes")
+        #expect(outcome.status == 0, "\(outcome.error)")
+    }
 }

@@ -104,11 +104,11 @@ struct SourceIncidentTests {
         #expect(try self.served("b") == [true])
     }
 
-    @Test func aRepeatedOffNamesTheScheduleThatEndsIt() throws {
+    @Test func aRepeatedOffNamesTheProposalThatEndsIt() throws {
         try self.commit()
         try self.support.run("flag off f")
-        let id = try self.support.run("flag on f --at 1h")["id"]
-        #expect(try self.commit(isEnabled: false).error.contains("set \(id) will still turn"))
+        let id = try self.support.run("flag enable f --propose")["proposal"]
+        #expect(try self.commit(isEnabled: false).error.contains("proposal \(id) will still turn"))
     }
 
     @Test(arguments: ["flag on f --user c", "flag override set f on --for user=c"], ["c", "y"])

@@ -55,15 +55,14 @@ extension TimedAccessTests {
         )
     }
 
-    @Test func anUndoNamesALongEndThatFoundNothingToDo() throws {
+    @Test func anUndoHeedsALongEndThatFoundNothingToDo() throws {
         let users = (0...64).map { "u\($0)" }.joined(separator: " ")
         try self.admin.run("segment add beta \(users)")
-        let end = try self.admin.run("segment remove beta \(users) --at 1h")["id"]
+        try self.admin.run("segment remove beta \(users) --at 1h")
         let mistake = try self.admin.run("segment add beta wrong --only")["id"]
         self.admin.cluster.skip(.seconds(3_601))
-        #expect(
-            try self.admin.command("undo \(mistake) --yes").error.contains("set \(end) has edited")
-        )
+        #expect(try self.admin.command("undo \(mistake) --yes").error.contains(#""u0""#))
+        #expect(try !self.admin.run("segment get beta")["included"].array.contains("u64"))
     }
 
     @discardableResult

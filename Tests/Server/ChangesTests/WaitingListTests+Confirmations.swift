@@ -1,4 +1,6 @@
 import ClusterTestKit
+import FlagStore
+import Flags
 import Testing
 import VirtualCluster
 
@@ -91,5 +93,42 @@ extension WaitingListTests {
         let approval = try self.reviewer.command("proposal approve \(answer["id"]) --yes")
         #expect(approval.error.contains("the opposite for c"), "\(approval.error)")
         #expect(try self.members(after: 1) == ["b", "d"])
+    }
+
+    @Test(arguments: [65, 3_000, 17_000]) func anUndoLeavesTheBlocksOfASecondFile(
+        shared: Int
+    ) throws {
+        try self.admin.createFlag("pay")
+        try self.admin.run("flag off pay --segment beta")
+        let common = (0..<shared).map { "u\($0)\n" }.joined()
+        let first = try self.author.command("segment add beta -f - -o json", input: common + "c")
+        try self.reviewer.command("segment add beta -f -", input: common + "d")
+        let warnings = try self.author.command("undo \(first.json["id"]) --yes").error
+        #expect(warnings.contains(shared > 16_384 ? "repeat that edit" : #""u0""#), "\(warnings)")
+        let list = try self.admin.run("segment get beta")["included"].array.map(\.string)
+        #expect(list.contains("u64") == (shared <= 16_384) && !list.contains("c"))
+    }
+
+    @Test func aRemovalNamesTheAdditionOfItsTime() throws {
+        let time = self.admin.cluster.now.advanced(by: 3_600_000).rfc3339
+        let id = try self.author.run("segment add beta a --at \(time)")["id"]
+        let warnings = try self.reviewer.command("segment remove beta a b --at \(time)").error
+        #expect(warnings.contains("change set \(id)"), "\(warnings)")
+    }
+
+    @Test func theOldestLongConfirmationsMakeRoomForNewOnes() throws {
+        try self.admin.createFlag("pay")
+        try self.admin.run("flag off pay --segment beta")
+        let common = (0..<4_000).map { String(repeating: "x", count: 200) + "\($0)\n" }.joined()
+        let ids = try (0...5).map {
+            try self.author.command("segment add beta -f -", input: common + "u\($0)").json["id"]
+        }
+        try self.admin.cluster.restart()
+        let sets = try self.admin.cluster.store().changeSets(of: "acme").prefix(5)
+        #expect(sets.map(\.confirmedIDs.count) == [4_000, 4_000, 4_000, 4_000, 0])
+        let warnings = try self.reviewer.command("undo \(ids[0]) --yes").error
+        #expect(warnings.contains("change set \(ids[1]) has edited"), "\(warnings)")
+        #expect(try self.admin.run("segment get beta")["included"].array.count == 4_007)
+        #expect(try !self.admin.output("schedule list --finished -o json").contains("xxx"))
     }
 }

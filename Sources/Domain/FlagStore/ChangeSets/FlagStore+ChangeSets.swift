@@ -184,17 +184,16 @@ extension FlagStore {
             throw self.approvalRefusal(in: environment)
         }
         let confirms =
-            set.source == ChangeSet.confirmationSource
-            && !(set.confirmedIDs.isEmpty && set.confirmedExclusions.isEmpty && set.intent == nil)
+            set.source == ChangeSet.confirmationSource && (set.hasConfirmedIDs || set.intent != nil)
         guard !effects.isEmpty || set.state != .staging || confirms else {
             return self.discard(set)
         }
         self = run.store
         set.firstRevision = first.revision
         set.finish(.applied, by: author.actor, at: self.time, author.revision)
-        return effects + self.keep(StoredChangeSet(set)) + [
-            self.history(of: set, .complete, author)
-        ]
+        let forgotten = self.makeRoom(forConfirmationsOf: set)
+        let kept = self.keep(StoredChangeSet(set))
+        return effects + forgotten + kept + [self.history(of: set, .complete, author)]
     }
 
     private func trial(
@@ -369,7 +368,7 @@ extension FlagStore {
 extension ChangeSet {
     mutating func finish(_ state: State, by actor: String, at time: Timestamp, _ revision: Revision)
     {
-        self = self.abridged
+        self.intent = self.shortIntent
         (self.state, self.finishedBy, self.finishedAt, self.revision) = (
             state, actor, time, revision
         )

@@ -81,7 +81,9 @@ extension FlagStore {
     /// The applied switches that have turned flags off for somebody, or found them so, and that nobody has undone; the newest first.
     package func stops(in organization: String) -> [ChangedObject: [ChangeSet]] {
         var stops: [ChangedObject: [ChangeSet]] = [:]
-        for set in self.standingSets(of: organization) where set.intent?.isOn == false {
+        // An "off" that files have repeated is theirs to end.
+        for set in self.standingSets(of: organization)
+        where set.intent?.isOn == false && set.sourceName.isEmpty {
             if let flag = set.switchedFlag { stops[flag, default: []].append(set) }
         }
         return stops
@@ -111,10 +113,18 @@ extension ChangeSet {
         zip(self.flags, self.environments).map { ChangedObject(.flag, $0, in: $1) }.first
     }
 
-    /// The set without a long intent, which only its run needs.
+    /// Its intent, unless that is so long that only its run keeps it.
+    var shortIntent: SwitchIntent? {
+        self.intent?.count ?? 0 > ChangeSetLimits.shownIDsMax ? nil : self.intent
+    }
+
+    /// The set as answers and the history have it: without long lists of IDs.
     package var abridged: ChangeSet {
         var set = self
-        if self.intent?.count ?? 0 > ChangeSetLimits.confirmedIDsMax { set.intent = nil }
+        set.intent = self.shortIntent
+        if self.hasLongConfirmation {
+            (set.confirmedIDs, set.confirmedExclusions, set.hasConfirmedMore) = ([], [], true)
+        }
         return set
     }
 }

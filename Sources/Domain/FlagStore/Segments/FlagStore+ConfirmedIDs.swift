@@ -27,10 +27,10 @@ extension FlagStore {
         found.removed = patch.removed.filter { !members.contains($0) }
         found.excluded = patch.excluded.filter(excluded.contains)
         let count = found.count
-        if found.added.count + found.removed.count > ChangeSetLimits.confirmedIDsMax {
+        if !ChangeSet.canConfirm(found.added + found.removed) {
             (found.added, found.removed) = ([], [])
         }
-        if found.excluded.count > ChangeSetLimits.confirmedIDsMax { found.excluded = [] }
+        if !ChangeSet.canConfirm(found.excluded) { found.excluded = [] }
         return (found, found.count < count)
     }
 
@@ -49,9 +49,43 @@ extension FlagStore {
     /// The applied sets that have confirmed IDs of a segment, and that nobody has undone; the newest first.
     package func confirmations(of key: String, in place: EnvironmentID) -> [ChangeSet] {
         self.standingSets(of: place.organization).filter {
-            $0.segments == [key] && $0.environments == [place.environment]
-                && (!$0.confirmedIDs.isEmpty || !$0.confirmedExclusions.isEmpty
-                    || $0.hasConfirmedMore)
+            $0.segments == [key] && $0.environments == [place.environment] && $0.hasConfirmedIDs
         }
     }
+
+    /// Takes the long confirmations from the oldest sets, as far as a new one needs their room.
+    mutating func makeRoom(forConfirmationsOf set: ChangeSet) -> [Effect] {
+        guard set.hasLongConfirmation else { return [] }
+        var room = ChangeSetLimits.allConfirmedBytesMax - set.confirmedBytes
+        return self.changeSets(of: set.organization).filter(\.hasLongConfirmation)
+            .sorted { $0.revision > $1.revision }.flatMap { old -> [Effect] in
+                room -= old.confirmedBytes
+                return room < 0 ? self.keep(StoredChangeSet(old.abridged)) : []
+            }
+    }
+}
+
+extension ChangeSet {
+    /// Whether a set can remember all of some IDs that it finds as it wants them.
+    package static func canConfirm(_ ids: [String]) -> Bool {
+        ids.count <= ChangeSetLimits.confirmedIDsMax
+            && Self.bytes(of: ids) <= ChangeSetLimits.confirmedBytesMax
+    }
+
+    /// Whether it has found IDs as it wants them, also if it does not remember them.
+    var hasConfirmedIDs: Bool {
+        !self.confirmedIDs.isEmpty || !self.confirmedExclusions.isEmpty || self.hasConfirmedMore
+    }
+
+    /// Whether it remembers more of them than it shows.
+    var hasLongConfirmation: Bool {
+        max(self.confirmedIDs.count, self.confirmedExclusions.count) > ChangeSetLimits.shownIDsMax
+    }
+
+    fileprivate var confirmedBytes: Int {
+        Self.bytes(of: self.confirmedIDs) + Self.bytes(of: self.confirmedExclusions)
+    }
+
+    /// An empty string takes 16 bytes.
+    private static func bytes(of ids: [String]) -> Int { ids.reduce(0) { $0 + 16 + $1.utf8.count } }
 }

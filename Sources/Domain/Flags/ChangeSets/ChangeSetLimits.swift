@@ -14,8 +14,14 @@ package enum ChangeSetLimits {
     package static let unfinishedBytesMax: UInt64 = 128 << 20
     /// The finished sets that one organization keeps; the history keeps them all.
     package static let finishedMax = 1_000
+    /// The IDs of one kind that answers and the history show of a set, and that a finished switch remembers.
+    package static let shownIDsMax = 64
     /// The IDs that a finished edit of a list remembers because it had nothing to do for them.
-    package static let confirmedIDsMax = 64
+    package static let confirmedIDsMax = 16_384
+    /// Their size.
+    package static let confirmedBytesMax = 1 << 20
+    /// The same for the sets of one organization that have more than they show; the oldest lose theirs.
+    package static let allConfirmedBytesMax = 4 << 20
     /// The most IDs and other values in the intent of a waiting switch.
     package static let intentValuesMax = 16_384
     /// The time after which a set that was never submitted is discarded.

@@ -2169,8 +2169,9 @@ package struct ChangeSet: Hashable, Sendable {
     /// In a list of sets, the number of IDs that a waiting edit of a segment adds, removes and
     /// excludes.
     package var idCounts: [ChangeTally]
-    /// For an applied edit of a segment: the IDs that it found added or removed already, unless
-    /// they are more than 64.
+    /// For an applied edit of a segment: the IDs that it found added or removed already.
+    ///
+    /// Answers and the history omit more than 64.
     package var confirmedIDs: [String]
     /// The same for exclusions.
     package var confirmedExclusions: [String]

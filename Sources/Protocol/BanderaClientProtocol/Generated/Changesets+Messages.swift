@@ -123,13 +123,13 @@ extension ChangeSet: WireStruct {
             confirmedIDs: try readIdentifiers(
                 raw.n_confirmed_ids,
                 raw.confirmed_ids,
-                max: 64,
+                max: 16384,
                 "confirmed ids"
             ),
             confirmedExclusions: try readIdentifiers(
                 raw.n_confirmed_exclusions,
                 raw.confirmed_exclusions,
-                max: 64,
+                max: 16384,
                 "confirmed exclusions"
             ),
             intent: try readMessageIfAny(raw.intent),

@@ -66,11 +66,17 @@ extension EditSegmentRequest: ChangeSetRequest {
         if context.store.cluster.format >= FormatLevel.fifth {
             // An imported list can be older than the end of somebody's access, so it decides only its new IDs, unless it blocks.
             let isDecision = made.count > 0 && (!self.adds || !self.isImport || isBlocklist)
-            let hasFewOthers = ids.count - made.count <= ChangeSetLimits.confirmedIDsMax
-            let restates =
-                !self.terms.at.isEmpty || isDecision && (self.terms.isProposal || hasFewOthers)
-            let stored = restates ? self.restating(ids, as: made, for: segment, present) : made
-            let keepsOut = isBlocklist == self.adds && self.terms.at.isEmpty && hasFewOthers
+            let others = ids.lacking(in: made.ids)
+            let hasFewOthers = ChangeSet.canConfirm(others)
+            let keepsOut = isBlocklist == self.adds && self.terms.at.isEmpty
+            let restated = {
+                let all = self.restating(ids, as: made, for: segment, present, isBlocklist)
+                // One more than a set remembers is enough for it to note that.
+                let spare = others.dropFirst(ChangeSetLimits.confirmedIDsMax + 1)
+                return self.terms.waits || spare.isEmpty ? all : all.without(IDSet(spare))
+            }
+            let restates = !self.terms.at.isEmpty || isDecision
+            let stored = restates ? restated() : made
             draft.writes = []
             if stored.count > 0 || known == nil {
                 draft.patch = stored.parts(basedOn: self.terms.basedOn)
@@ -78,12 +84,10 @@ extension EditSegmentRequest: ChangeSetRequest {
                 !present.hasConfirmed(ids, of: self.key, in: place)
             {
                 // It keeps a flag from users, as somebody else has done before.
-                draft.confirmation = self.restating(ids, as: made, for: segment, present).parts(
-                    basedOn: nil
-                )
+                draft.confirmation = restated().parts(basedOn: nil)
             }
             overrules =
-                keepsOut
+                keepsOut && hasFewOthers
                 && (restates
                     || !draft.confirmation.isEmpty
                         && context.caller.authority.permits(.release, in: place))
@@ -99,8 +103,12 @@ extension EditSegmentRequest: ChangeSetRequest {
         if isBlocklist, self.adds {
             draft.warnings += context.store.warnings(aboutKnownAmong: ids, besides: made)
         }
-        if isBlocklist != self.adds, !self.excludes {
-            draft.warnings += try present.warnings(aboutEndingSchedulesBy: made, self.terms)
+        if !self.excludes {
+            draft.warnings += try present.warnings(
+                aboutEndingSchedulesBy: made,
+                self.terms,
+                givesFlags: isBlocklist != self.adds
+            )
         }
         draft.reminders = try self.reminders(
             about: seen,
@@ -149,7 +157,8 @@ extension EditSegmentRequest: ChangeSetRequest {
         _ ids: [String],
         as made: SegmentPatch,
         for segment: SegmentDefinition,
-        _ present: PlanningContext
+        _ present: PlanningContext,
+        _ isBlocklist: Bool
     ) -> SegmentPatch {
         var patch = made
         guard !self.excludes else {
@@ -171,9 +180,7 @@ extension EditSegmentRequest: ChangeSetRequest {
             .filter { $0.parts.first?.object == list }.compactMap { SegmentPatch($0.parts) }
         let leaving = IDSet(made.added + proposed.flatMap(\.removed))
         // A block that has its start already is ended; a second one is another decision.
-        let blocked = IDSet(
-            present.store.isBlocklist(self.key, in: made.environment) ? made.removed : []
-        )
+        let blocked = IDSet(isBlocklist ? made.removed : [])
         patch.awaited =
             patch.added.filter { members.contains($0) && leaving.contains($0) }
             + patch.removed.filter { !members.contains($0) && !blocked.contains($0) }

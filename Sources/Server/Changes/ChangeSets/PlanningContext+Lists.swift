@@ -63,15 +63,17 @@ extension PlanningContext {
         return .outlastReplacement(stored.set.id, ids.shortList { TextRules.abridged($0) })
     }
 
-    /// Names the last schedule of a colleague that keeps a flag from some IDs, if a patch for a later time ends that.
+    /// Names the last schedule of a colleague that keeps a flag from some IDs, if a patch for a later time ends that, or that has the time of its opposite.
     func warnings(
         aboutEndingSchedulesBy patch: SegmentPatch,
-        _ terms: ChangeTerms
+        _ terms: ChangeTerms,
+        givesFlags: Bool
     ) throws(Status) -> [Phrase] {
+        let owner = patch.environment.organization
+        let time = try ScheduledTime(terms.at, of: owner, in: self)?.time
         var open = patch
-        for stored in try self.schedules(before: terms, of: patch.environment.organization)
-            .reversed()
-        {
+        for stored in try self.schedules(before: terms, of: owner).reversed()
+        where givesFlags || stored.set.at == time {
             guard let other = SegmentPatch(stored.parts), other.environment == patch.environment,
                 other.key == patch.key
             else { continue }
@@ -101,7 +103,8 @@ extension PlanningContext {
         let last = max(lookup(key)?.stamped(lookup).revision ?? .zero, waiting?.id ?? .zero)
         return self.store.confirmations(of: key, in: place).contains {
             $0.author == self.caller.actor && $0.revision > last
-                && ids.allSatisfy(IDSet($0.confirmedIDs + $0.confirmedExclusions).contains)
+                && ($0.hasConfirmedMore && !ChangeSet.canConfirm(ids)
+                    || ids.allSatisfy(IDSet($0.confirmedIDs + $0.confirmedExclusions).contains))
         }
     }
 

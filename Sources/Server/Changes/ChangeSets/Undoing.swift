@@ -123,9 +123,13 @@ struct Undoing {
         guard wanted != present.definition else { return true }
         try self.checkAdoptedStops(of: present.definition, lackingIn: wanted, change)
         for set in confirmations where set.hasConfirmedMore {
-            self.warnings.append(
-                .undoMayReverse(set.id, change.object.phrase, ChangeSetLimits.confirmedIDsMax)
-            )
+            self.warnings.append(.undoMayReverse(set.id, change.object.phrase))
+        }
+        // Later files can have moved its IDs to another list.
+        if change.source == ChangeSet.fileSource,
+            self.context.store.flags(reachedFrom: [.segment(present.key)], in: environment).isEmpty
+        {
+            self.warnings.append(.undoOfUnusedList(change.object.phrase))
         }
         self.stages[.restoreObjects, default: []].append(
             WriteRequest(command: .putSegment(environment, wanted), basedOn: present.revision)

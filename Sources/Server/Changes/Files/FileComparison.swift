@@ -178,7 +178,7 @@ struct FileComparison: Sendable {
             warnings += plan.stoppedSchedules(of: self.owner, in: context).map(\.english)
             let all =
                 context.reminders(of: self.owner, removing: plan.ids)
-                + (self.source?.reminders(in: context) ?? [])
+                + (self.source?.offs.reminders ?? [])
                 + plan.reversals(of: self.owner, in: context)
                 + (self.source?.reminders(
                     besides: Set(plan.changedObjects.map(\.shown)),

@@ -19,6 +19,8 @@ struct NamedSource: Sendable {
     private let sets: SourceSets
     /// The objects whose edits it sends again, each with the schedule that has lost them.
     private let resent: [ChangedObject: Revision]
+    /// The flags that the files turn off once more; only files without a time decide that.
+    private(set) var offs = RepeatedOffs()
     private let owner: String
 
     /// `nil` if the request names no source.
@@ -120,8 +122,9 @@ struct NamedSource: Sendable {
         (self.replaced, self.resent) = (replaced, resent)
     }
 
-    /// Finds the schedules that the complete plan of the files overrules.
-    mutating func amendSchedules(after plan: FilePlan, in store: FlagStore) throws(Status) {
+    /// Finds the schedules that the complete plan of the files overrules: its own, and those that would end its "offs".
+    mutating func amendSchedules(after plan: FilePlan, in context: PlanningContext) throws(Status) {
+        let store = context.store
         // A later schedule was planned on the result of the first, which can hide an edit of the present.
         let first = Dictionary(
             store.schedules(of: self.owner).flatMap { stored in
@@ -144,6 +147,14 @@ struct NamedSource: Sendable {
             let message = Phrase.tooManySourceObjects(FlagStoreLimits.resourcesPerKindMax)
             throw Status(Refusal(code: .limitExceeded, message: message))
         }
+        guard plan.request.terms.at.isEmpty else { return }
+        self.offs = RepeatedOffs(
+            self.merge.repeatedOffs,
+            for: plan.request,
+            of: self.owner,
+            except: self.ended,
+            in: context
+        )
     }
 
     /// The waiting change sets that the files end.
@@ -192,28 +203,6 @@ struct NamedSource: Sendable {
                     FileTexts.printable(Set(own.map(\.key.subject)).firstNames)
                 )
             }
-    }
-
-    /// Names the waiting changes of others that will turn on a flag which the files turn off once more.
-    func reminders(in context: PlanningContext) -> [(Revision, Phrase)] {
-        self.merge.repeatedOffs.flatMap { object -> [(Revision, Phrase)] in
-            let place = EnvironmentID(organization: self.owner, environment: object.environment)
-            guard let flag = context.store.flag(place, FlagKey(object.subject))?.flag, !flag.enabled
-            else { return [] }
-            return context.store.waitingResults(for: flag, in: place)
-                .filter { $0.result.enabled && !self.ended.contains($0.id) }.map {
-                    id,
-                    isProposed,
-                    at,
-                    _ in
-                    let stop = isProposed ? Phrase.rejectCommand(id, place) : .cancelCommand(id)
-                    guard let at else { return (id, .turnsOnLater(id, flag.key, stop)) }
-                    return (
-                        id,
-                        .turnsOnAt(id, flag.key, context.scheduledTime(at, of: self.owner), stop)
-                    )
-                }
-        }
     }
 
     /// Names the schedules of others for the objects whose edit the files need not write: no plan compares those.
@@ -288,6 +277,7 @@ struct NamedSource: Sendable {
                 in: context
             )
         }
+        for write in self.offs.confirmations { _ = try await context.commit(write, answer: nil) }
         let isWaiting = [.proposed, .scheduled].contains(ChangeSet.State(rawValue: answer.state))
         let waiting = isWaiting ? answer.id : nil
         if !successors.isEmpty {

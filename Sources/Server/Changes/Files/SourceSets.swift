@@ -22,7 +22,9 @@ struct SourceSets: Sendable {
 
     init(named name: String, of owner: String, at time: ScheduledTime?, in context: PlanningContext)
     {
-        self.all = context.store.changeSets(of: owner).filter { $0.sourceName == name }
+        self.all = context.store.changeSets(of: owner).filter {
+            $0.sourceName == name && $0.source != ChangeSet.confirmationSource
+        }
         (self.time, self.caller) = (time, context.caller)
         let successors = self.all.successors
         (self.replaced, self.moved) = (

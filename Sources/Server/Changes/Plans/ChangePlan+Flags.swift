@@ -6,8 +6,8 @@ internal import Merging
 
 /// The warnings about flags that serve something else than the differences suggest.
 extension ChangePlan {
-    /// The colleagues who are named for the "offs" that one change of a flag ends.
-    private static let stopAuthorsMax = 3
+    /// The "offs" of one flag that are named.
+    private static let stopsNamedMax = 3
 
     /// Warns of the IDs that files turn off behind an override, which the files need not have.
     mutating func checkNewStops(leaving store: FlagStore) {
@@ -21,6 +21,38 @@ extension ChangePlan {
             let ahead = rows.passing(stops).flatMap(\.singles).filter(known.contains)
             guard !ahead.isEmpty else { continue }
             self.warn([.passesNewStop(new.key, stops.phrase { $1 }, ahead.phrase { $1 })])
+        }
+    }
+
+    /// Warns of the IDs that a flag newly names, and that will be ahead of an exception which waits.
+    mutating func checkWaitingStops(leaving store: FlagStore) {
+        guard self.before.hasWaitingChanges(in: self.organization) else { return }
+        for case .flag(let row) in self.effects.prefix(ChangeImpact.flagsMax)
+        where row.before?.targeting != row.after.targeting {
+            let object = ChangedObject(
+                .flag,
+                row.after.key.rawValue,
+                in: row.environment.environment
+            )
+            let sets = self.before.changeSets(changing: object, of: self.organization).filter {
+                $0.intent?.isOn == false && $0.intent?.isForEverybody == false
+            }
+            guard !sets.isEmpty, let old = row.before,
+                let new = store.flag(row.environment, old.key)?.flag
+            else { continue }
+            let known = [old, new].map { Set($0.recipientRows.flatMap(\.singles)) }
+            guard known[1].contains(where: { !$0.isException && !known[0].contains($0) }) else {
+                continue
+            }
+            for set in sets.prefix(Self.stopsNamedMax) {
+                let rows = set.intent.flatMap(new.switched)?.recipientRows ?? []
+                let stops = rows.filter(\.isException).compactMap { $0.without(known[1].contains) }
+                let ahead = rows.passing(stops).flatMap(\.singles).filter { !known[0].contains($0) }
+                guard !ahead.isEmpty else { continue }
+                self.warn([
+                    .passesWaitingStop(set.id, new.key, stops.phrase { $1 }, ahead.phrase { $1 })
+                ])
+            }
         }
     }
 
@@ -68,7 +100,7 @@ extension ChangePlan {
             }
             var authors: Set = [actor]
             for set in stops
-            where authors.count <= Self.stopAuthorsMax && !authors.contains(set.author) {
+            where authors.count <= Self.stopsNamedMax && !authors.contains(set.author) {
                 guard let intent = set.intent,
                     intent.isForEverybody
                         ? flag.enabled && !before.enabled
@@ -152,6 +184,13 @@ extension FlagStore {
             $0.state == .applied && $0.flags.contains(flag.subject)
                 && $0.environments.contains(flag.environment)
         }
-        return Array(own.sorted { $0.revision > $1.revision }.prefix { $0.intent?.isOn == false })
+        // A switch that has turned the same users off again follows a single write that has ended the earlier one.
+        var made: Set<SwitchIntent> = []
+        return own.sorted { $0.revision > $1.revision }.prefix { $0.intent?.isOn == false }.filter {
+            set in
+            guard let intent = set.intent, !made.contains(intent) else { return false }
+            if set.source == ChangeSet.switchSource, set.at == nil { made.insert(intent) }
+            return true
+        }
     }
 }

@@ -220,6 +220,7 @@ extension ChangePlan {
         self.warn(self.effects.numberWarnings(since: before))
         if self.source == FilePlan.source { self.checkNewStops(leaving: after) }
         self.checkNamedIDs(leaving: after)
+        self.checkWaitingStops(leaving: after)
         self.checkEndedStops(leaving: after, by: context.caller.actor)
         self.checkDroppedPrerequisites(leaving: after)
         if asked.count == 1 { self.checkRestore(asked[0].command) }

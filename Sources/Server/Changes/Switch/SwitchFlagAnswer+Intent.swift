@@ -32,19 +32,28 @@ extension SwitchFlagRequest {
             default: return nil
             }
         }
-        let countMax = waits ? ChangeSetLimits.intentValuesMax : ChangeSetLimits.confirmedIDsMax
+        let countMax = waits ? ChangeSetLimits.intentValuesMax : ChangeSetLimits.shownIDsMax
         return intent.count <= countMax && flag.switched(by: intent) == wanted ? intent : nil
     }
 }
 
 extension PlanningContext {
-    /// Whether the caller's "off", which changes nothing, overrules a waiting set, or can repeat that of somebody else and is not recorded yet.
-    func isNewDecision(_ intent: SwitchIntent, about flag: Flag, in place: EnvironmentID) -> Bool {
+    /// The waiting sets that an "off" which changes nothing stops, and those from which it takes IDs.
+    func sets(
+        overruledBy intent: SwitchIntent,
+        of key: FlagKey,
+        in place: EnvironmentID
+    ) -> [Revision] {
         var origin = ChangeOrigin()
         origin.intent = intent
-        origin.flag = ChangedObject(.flag, flag.key.rawValue, in: place.environment)
+        origin.flag = ChangedObject(.flag, key.rawValue, in: place.environment)
         let overruled = self.store.consequences(in: place.organization, of: [], planned: origin)
-        guard overruled.conflicts.isEmpty, overruled.merged.isEmpty else { return true }
+        return overruled.conflicts.map(\.id) + overruled.merged.map(\.set.id)
+    }
+
+    /// Whether the caller's "off", which changes nothing, overrules a waiting set, or can repeat that of somebody else and is not recorded yet.
+    func isNewDecision(_ intent: SwitchIntent, about flag: Flag, in place: EnvironmentID) -> Bool {
+        guard self.sets(overruledBy: intent, of: flag.key, in: place).isEmpty else { return true }
         let (actor, stops) = (self.caller.actor, self.store.stops(of: flag.key, in: place))
         return (flag.updatedBy != actor || stops.contains { $0.author != actor })
             && !stops.contains {

@@ -160,31 +160,6 @@ extension Phrase {
         en: "remove the exception (flag remove-exception)",
         es: "quita la excepción (flag remove-exception)"
     )
-    static let endsExceptionLater = Phrase(
-        en: "change set {0} will still end the exception for {1}; to stop it: {2}",
-        es: "el conjunto de cambios {0} aún terminará la excepción para {1}; para detenerlo: {2}"
-    )
-    static let changesAdopted = Phrase(
-        en:
-            "{1} has this edit already, and change set {0} will still change it at {2}; to stop it: {3}",
-        es:
-            "{1} ya tiene esta edición, y el conjunto de cambios {0} aún lo cambiará el {2}; para detenerlo: {3}"
-    )
-    static let turnsOnAt = Phrase(
-        en: "change set {0} will still turn flag {1} on at {2}; to stop it: {3}",
-        es: "el conjunto de cambios {0} aún encenderá el flag {1} el {2}; para detenerlo: {3}"
-    )
-    static let raisesRolloutLater = Phrase(
-        en:
-            "change set {0} will still raise the rollout of flag {1} to {2} %, which counts once it is on again; to stop it: {3}",
-        es:
-            "el conjunto de cambios {0} aún subirá el rollout del flag {1} al {2} %, que valdrá cuando se encienda de nuevo; para detenerlo: {3}"
-    )
-    static let turnsOnLater = Phrase(
-        en: "proposal {0} will still turn flag {1} on once it is approved; to stop it: {2}",
-        es:
-            "la propuesta {0} aún encenderá el flag {1} cuando se apruebe; para detenerlo: {2}"
-    )
     static let turnsOnStoppedIDs = Phrase(
         en: "flag {0} was turned off for {1}, and this turns it on for them",
         es: "el flag {0} estaba apagado para {1}, y esto lo enciende para ellos"

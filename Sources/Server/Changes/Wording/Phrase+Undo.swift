@@ -48,9 +48,9 @@ extension Phrase {
     )
     static let undoMayReverse = Phrase(
         en:
-            "change set {0} has edited {1} since, and found more than {2} IDs as it wanted them: this can reverse it for those, so repeat that edit",
+            "change set {0} has edited {1} since, and found more IDs as it wanted them than it remembers: this can reverse it for those, so repeat that edit",
         es:
-            "el conjunto de cambios {0} editó {1} después, y encontró más de {2} ID como los quería: esto puede revertirlo para ellos, así que repite esa edición"
+            "el conjunto de cambios {0} editó {1} después, y encontró más ID como los quería de los que recuerda: esto puede revertirlo para ellos, así que repite esa edición"
     )
     static let undoAdoptedOff = Phrase(
         en:
@@ -74,9 +74,15 @@ extension Phrase {
         en: "this leaves out {0}, which somebody has edited again in {1} since",
         es: "esto omite a {0}, que alguien volvió a editar después en {1}"
     )
+    static let undoOfUnusedList = Phrase(
+        en:
+            "no flag uses {0}, so this changes no value; if another segment has its place, edit that one",
+        es:
+            "ningún flag usa {0}, así que esto no cambia ningún valor; si otro segmento ocupa su lugar, edita ese"
+    )
     static let blockStays = Phrase(
-        en: "{0} stays off for segment {1}, to which somebody has added since",
-        es: "{0} sigue apagado para el segmento {1}, al que alguien agregó entradas después"
+        en: "{0} stays off for segment {1}, to which somebody has added",
+        es: "{0} sigue apagado para el segmento {1}, al que alguien agregó entradas"
     )
     static let editedListStays = Phrase(
         en: "{0} is not removed, because somebody has edited it since",

@@ -99,4 +99,46 @@ extension Phrase {
         en: "you already proposed this change: it is the same proposal, {0}",
         es: "ya propusiste este cambio: es la misma propuesta, {0}"
     )
+
+    static let endsExceptionLater = Phrase(
+        en: "change set {0} will still end the exception for {1}; to stop it: {2}",
+        es: "el conjunto de cambios {0} aún terminará la excepción para {1}; para detenerlo: {2}"
+    )
+    static let changesAdopted = Phrase(
+        en:
+            "{1} has this edit already, and change set {0} will still change it at {2}; to stop it: {3}",
+        es:
+            "{1} ya tiene esta edición, y el conjunto de cambios {0} aún lo cambiará el {2}; para detenerlo: {3}"
+    )
+    static let offNeedsNoProposal = Phrase(
+        en:
+            "this is off already, so there is nothing to propose; to stop change set {0}, which would end that, send it without a proposal: it needs no approval",
+        es:
+            "esto ya está apagado, así que no hay nada que proponer; para detener el conjunto de cambios {0}, que lo terminaría, envíalo sin propuesta: no necesita aprobación"
+    )
+    static let filesStopStart = Phrase(
+        en: "this stops change set {0}, which would turn flag {1} on",
+        es: "esto detiene el conjunto de cambios {0}, que encendería el flag {1}"
+    )
+    static let passesWaitingStop = Phrase(
+        en:
+            "change set {0} will turn {1} off for {2}, but {3} will come first; to change that, turn it off for them too",
+        es:
+            "el conjunto de cambios {0} apagará {1} para {2}, pero {3} irá antes; para cambiarlo, apágalo también para ellos"
+    )
+    static let turnsOnAt = Phrase(
+        en: "change set {0} will still turn flag {1} on at {2}; to stop it: {3}",
+        es: "el conjunto de cambios {0} aún encenderá el flag {1} el {2}; para detenerlo: {3}"
+    )
+    static let raisesRolloutLater = Phrase(
+        en:
+            "change set {0} will still raise the rollout of flag {1} to {2} %, which counts once it is on again; to stop it: {3}",
+        es:
+            "el conjunto de cambios {0} aún subirá el rollout del flag {1} al {2} %, que valdrá cuando se encienda de nuevo; para detenerlo: {3}"
+    )
+    static let turnsOnLater = Phrase(
+        en: "proposal {0} will still turn flag {1} on once it is approved; to stop it: {2}",
+        es:
+            "la propuesta {0} aún encenderá el flag {1} cuando se apruebe; para detenerlo: {2}"
+    )
 }

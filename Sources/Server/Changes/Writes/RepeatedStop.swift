@@ -16,7 +16,7 @@ struct RepeatedStop: Sendable {
 
     /// `nil` for other writes, and for a caller who could not ask for the same with the switch.
     init?(_ write: WriteRequest, by caller: Caller, in store: FlagStore) {
-        guard store.cluster.format >= FormatLevel.fifth, !write.isProposal else { return nil }
+        guard store.cluster.format >= FormatLevel.fifth else { return nil }
         let changes = write.command.singleChanges
         let (place, key): (EnvironmentID, FlagKey)
         switch changes.first {
@@ -26,7 +26,7 @@ struct RepeatedStop: Sendable {
         default: return nil
         }
         guard let flag = store.flag(place, key)?.flag,
-            changes.count <= ChangeSetLimits.confirmedIDsMax,
+            changes.count <= ChangeSetLimits.shownIDsMax,
             caller.authority.permits(.release, in: place)
         else { return nil }
         (self.flag, self.place, self.reason) = (flag, place, write.reason)
@@ -45,11 +45,20 @@ struct RepeatedStop: Sendable {
         guard flag.switched(by: self.intent) == flag else { return nil }
     }
 
-    /// The write that records it; `nil` if that would add nothing.
-    func confirmation(in context: PlanningContext) -> WriteRequest? {
-        guard context.isNewDecision(self.intent, about: self.flag, in: self.place) else {
-            return nil
-        }
+    /// The waiting sets that it overrules.
+    func overruled(in context: PlanningContext) -> [Revision] {
+        context.sets(overruledBy: self.intent, of: self.flag.key, in: self.place)
+    }
+
+    /// Whether its record would add anything.
+    func isNew(in context: PlanningContext) -> Bool {
+        context.isNewDecision(self.intent, about: self.flag, in: self.place)
+    }
+
+    /// The write that records it.
+    ///
+    /// - Parameter sourceName: that of the files that have asked for it.
+    func confirmation(sourceName: String = "") -> WriteRequest {
         var patch = FlagPatch()
         if self.intent.isForEverybody {
             patch.enabled = false
@@ -62,6 +71,7 @@ struct RepeatedStop: Sendable {
             organization: self.place.organization,
             portion: portion,
             source: ChangeSet.confirmationSource,
+            sourceName: sourceName,
             intent: self.intent
         )
         return WriteRequest(

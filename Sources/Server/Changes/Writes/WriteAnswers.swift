@@ -78,13 +78,13 @@ extension ChangesFeature {
                 at: try await context.commit(write, work: work, answer: planned.response)
             )
         }
-        guard !response.isReplayed, !write.isDryRun,
+        guard !response.isReplayed, !write.isDryRun, !write.isProposal,
             let stop = RepeatedStop(write, by: context.caller, in: store)
         else { return response }
-        let confirmation = try await context.host.compute(write.workload) { () throws(Status) in
-            stop.confirmation(in: planning)
+        let isNew = try await context.host.compute(write.workload) { () throws(Status) in
+            stop.isNew(in: planning)
         }
-        if let confirmation { _ = try await context.commit(confirmation, answer: nil) }
+        if isNew { _ = try await context.commit(stop.confirmation(), answer: nil) }
         return response
     }
 
@@ -156,6 +156,14 @@ extension ChangesFeature {
         in context: PlanningContext
     ) throws(Status) -> PlannedAnswer {
         try write.check(in: context)
+        // Released clients take every answer to a proposal for its ID.
+        if write.isProposal,
+            let id = RepeatedStop(write, by: context.caller, in: context.store)?.overruled(
+                in: context
+            ).first
+        {
+            throw Status(Refusal(code: .invalid, message: .offNeedsNoProposal(id)))
+        }
         var previews: [WritePreview] = []
         if write.isDryRun {
             previews = try write.previews(on: context.store, by: context.caller, at: context.now)

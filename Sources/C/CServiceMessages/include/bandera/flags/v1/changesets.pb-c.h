@@ -195,7 +195,7 @@ struct  Bandera__Flags__V1__ChangeSet
   size_t n_id_counts;
   Bandera__Flags__V1__ChangeTally **id_counts;
   /*
-   * For an applied edit of a segment: the IDs that it found added or removed already, unless they are more than 64.
+   * For an applied edit of a segment: the IDs that it found added or removed already. Answers and the history omit more than 64.
    */
   size_t n_confirmed_ids;
   ProtobufCBinaryData *confirmed_ids;
