@@ -133,7 +133,7 @@ extension Turn {
         var others = Set(new.definition.changes(since: old.definition).inOrder).subtracting(edited)
             .subtracting(proposed)
         // The rules that store groups follow the plans and the rollout.
-        if new.writtenRules == old.writtenRules,
+        if new.writtenRules(within: entry.plans) == old.writtenRules(within: entry.plans),
             !Set(edited + proposed).isDisjoint(with: [.plans, .rollout])
         {
             others.subtract(old.hasGroupRules ? [.rules, .rollout] : [.rules])
@@ -335,9 +335,16 @@ extension StoredChangeSet {
 
 extension Flag {
     /// Its own rules, without those that are a group of plans at 100 %.
-    fileprivate var writtenRules: [Rule] {
-        FlagGroups(self).ownRules.filter {
+    ///
+    /// - Parameter plans: its audience. Beside a list that is stored as a rule, and passes the audience, the other rules store it.
+    fileprivate func writtenRules(within plans: Set<String>) -> [Rule] {
+        var rules = FlagGroups(self).ownRules.filter {
             $0.isNamed || $0.clauses.listedField != "plan" || self.share(of: $0.serve) < .all
         }
+        guard rules.contains(where: \.isMovedList) else { return rules }
+        for index in rules.indices where rules[index].clauses.count > 1 {
+            rules[index].clauses.removeAll { $0.listedField == "plan" && Set($0.texts) == plans }
+        }
+        return rules
     }
 }
