@@ -56,9 +56,11 @@ extension BypassedStopsTests {
         try self.admin.run("segment \(edit.0) old \(edit.1)")
         let ids = Set(["ana", "bob"]).symmetricDifference([edit.1]).sorted()
         for _ in 1...2 { #expect(try commit(["new": ids]).status == 0) }
-        #expect(
-            try commit(["old": ["ana", "bob"]]).error.contains("\"\(edit.1)\", which somebody")
-        )
+        // A removed pilot stays out as drift.
+        let isDrift = serve == "on" && edit.0 == "remove"
+        let answer = try commit(["old": ["ana", "bob"]]).error
+        #expect(answer.contains(isDrift ? "stays off" : "\"\(edit.1)\", which somebody"))
+        #expect(try self.served(edit.1) == [(serve == "on") == (edit.0 == "add")])
         #expect(try commit(["old": ids]).status == 0)
     }
 

@@ -132,10 +132,80 @@ extension BypassedStopsTests {
         #expect(try commit([:], "").status == 0 && self.served("ana --plan PRO") == [true])
     }
 
-    @Test(arguments: ["rules: []", "enabled: false, rollout_percentage: 100"])
-    func aLaunchThatNegatesABlocklistIsReverted(before: String) throws {
-        try self.launch("rules: ['p: plan in PRO and not segment blocked -> on']")
+    @Test(
+        arguments: [
+            "rules: []", "rules: ['q: segment pilots -> on']",
+            "enabled: false, rollout_percentage: 100",
+        ],
+        [false, true]
+    )
+    func aLaunchThatNegatesABlocklistIsReverted(before: String, byUndo: Bool) throws {
+        try self.launch(before)
+        let launch = try self.launch("rules: ['p: plan in PRO and not segment blocked -> on']")
         try self.admin.run("segment add blocked ana")
-        #expect(try self.launch(before).status == 0 && self.served("eva --plan PRO") == [false])
+        let id = try JSON(parsing: launch.output)["change_set"]
+        let outcome = try byUndo ? self.admin.outcome("undo \(id) --yes") : self.launch(before)
+        #expect(try outcome.status == 0 && self.served("eva --plan PRO") == [false])
+        try self.admin.run("flag enable pay")
+        #expect(try self.launch("rollout_percentage: 100, description: again").status == 0)
+        #expect(try self.served("ana", "eva") == [false, true])
+    }
+
+    @Test func aRevertLeavesTheBlockedUsersOfAnEarlierRule() throws {
+        let staff = "'q: role in STAFF -> on'"
+        try self.launch("rules: [\(staff), 'p: plan in PRO and not segment blocked -> on']")
+        try self.admin.run("segment add blocked ana")
+        try self.admin.run("flag off pay --user bob")
+        #expect(try self.launch("rules: [\(staff)]").status == 0)
+        #expect(try self.launch("rules: [\(staff), 'p: plan in PRO -> on']").status == 0)
+        #expect(try self.served("ana --plan PRO", "eva --plan PRO") == [false, true])
+        #expect(try self.launch("rules: [\(staff)], rollout_percentage: 100").status == 0)
+        #expect(try self.served("ana --role STAFF", "ana", "eva") == [true, false, true])
+    }
+
+    @Test(
+        arguments: [[:], ["pilots": []], ["pilots": ["bob"]]] as [[String: [String]]],
+        [0, 17_000]
+    )
+    func aRelaunchBringsNoRemovedPilotBack(reverted: [String: [String]], more: Int) throws {
+        let pilots = ["pilots": ["ana", "bob", "eva"] + (0..<more).map { "u\($0)" }]
+        let commit = { (segments: [String: [String]]) in
+            let rules = segments.isEmpty ? "" : "'p: segment pilots -> on'"
+            let outcome = try self.send("apply --source git --prune", segments, "rules: [\(rules)]")
+            #expect(outcome.status == 0, "\(outcome.error)")
+        }
+        try commit(pilots)
+        try self.admin.run("segment remove pilots ana")
+        try commit(reverted)
+        for _ in 1...2 {
+            try commit(pilots)
+            #expect(try self.served("ana", "eva") == [false, true])
+        }
+    }
+
+    @Test func filesCanAddAnIDThatOnlyPeopleHaveHad() throws {
+        let rules = "rules: ['p: segment pilots -> on']"
+        try self.launch(rules, pilots: "eva")
+        for verb in ["add", "remove"] { try self.admin.run("segment \(verb) pilots ana") }
+        try self.launch(rules, pilots: "ana, eva")
+        #expect(try self.served("ana") == [true])
+    }
+
+    @Test func filesCanBlockAnIDAgain() throws {
+        let fields = "rollout_percentage: 100, rules: ['segment blocked -> off']"
+        try self.launch(fields, blocked: "ana")
+        try self.admin.run("segment remove blocked ana")
+        for ids in ["", "ana"] { try self.launch(fields, blocked: ids) }
+        #expect(try self.served("ana") == [false])
+    }
+
+    @Test func theUndoOfACommitNamesAListThatNoFlagUses() throws {
+        let commit = { (key: String, ids: [String]) in
+            try self.send("apply --source git", [key: ids], "rules: ['p: segment \(key) -> on']")
+        }
+        _ = try commit("pilots", ["eva"])
+        let id = try JSON(parsing: commit("pilots", ["ana", "eva"]).output)["change_set"]
+        _ = try commit("beta", ["ana", "eva"])
+        #expect(try self.admin.command("undo \(id) --yes").error.contains("no flag uses"))
     }
 }

@@ -326,4 +326,40 @@ struct PromotionTests {
             )
         )
     }
+
+    /// Gives staging a flag with one rule, and a list of its pilots.
+    private func stage(_ rule: String, list: String, by admin: User) throws {
+        let file = """
+            segments: [{key: \(list), included: [ana, eva]}]
+            flags: [{key: pay, enabled: true, status: active, rules: [\(rule)]}]
+            """
+        try admin.command("apply -f - -e acme/staging", input: file)
+    }
+
+    @Test(arguments: ["pilots", "beta"]) func noListBringsARemovedPilotBack(key: String) throws {
+        let admin = try Acme.startWithStaging()
+        try self.stage("'p: segment pilots -> on'", list: "pilots", by: admin)
+        try admin.run("\(self.promote) --include enabled,status")
+        try admin.run("segment remove pilots ana")
+        try self.stage("'p: segment \(key) -> on'", list: key, by: admin)
+        #expect(try admin.refusal("\(self.promote) --replace-segments").contains(#""ana""#))
+        try admin.run("segment remove \(key) ana -e acme/staging")
+        try admin.run("\(self.promote) --replace-segments")
+        #expect(try admin.run("evaluate pay --user ana")["value"] == false)
+    }
+
+    @Test func aBlocklistOutlastsTheRuleThatHasNegatedIt() throws {
+        let admin = try Acme.startWithStaging()
+        try self.stage("'p: plan in PRO and not segment out -> on'", list: "out", by: admin)
+        try admin.run("\(self.promote) --include enabled,status")
+        try admin.run("segment add out zoe")
+        for rule in ["", "'p: plan in PRO -> on'"] {
+            try self.stage(rule, list: "out", by: admin)
+            try admin.run(self.promote)
+        }
+        let served = try ["zoe", "bob"].map {
+            try admin.run("evaluate pay --plan PRO --user \($0)")
+        }
+        #expect(served.map(\.["value"]) == [false, true])
+    }
 }

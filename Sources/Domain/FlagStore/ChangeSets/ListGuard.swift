@@ -1,9 +1,11 @@
 internal import BanderaReleases
 internal import Flags
+internal import Merging
 
 /// The IDs that one change edits, which stop the waiting sets after which a flag would no longer heed them.
 ///
-/// A person has chosen the rules of their own set, so only a blocked ID that it names ahead of its blocklist stops that.
+/// A person has chosen the rules of their own set, so only a blocked ID that it names ahead of its blocklist stops that,
+/// or a launch that passes a negated one, which no rule keeps off.
 struct ListGuard {
     private let store: FlagStore
     private let changes: [ChangedObject: [Alteration]]
@@ -28,7 +30,7 @@ struct ListGuard {
         let used = self.segments ?? self.usedSegments(in: owner)
         self.segments = used
         var flags = self.flags(among: used, changedBy: claims, of: owner)
-        for (object, claim) in isByHand ? [:] : claims.objects
+        for (object, claim) in claims.objects
         where claim.stated.contains(.rollout) && self.reachesRollout(object, of: owner) {
             flags.insert(object)
         }
@@ -64,8 +66,12 @@ struct ListGuard {
                 let read = after.readCount
                 let result = flag.stating(parts[object] ?? [], of: stored.set)
                 let all = SegmentBypass.all(from: old, to: SegmentReach(of: result, in: after))
-                for bypass in isByHand ? all.compactMap(\.byName) : all
-                where bypass.key == segment.subject {
+                let isChosen =
+                    isByHand
+                    && !(self.reachesRollout(object, of: owner) && result.isServing
+                        && FlagShares(result).exceeds(FlagShares(flag)))
+                for bypass in isChosen ? all.compactMap(\.byName) : all
+                where bypass.key == segment.subject && (bypass.isStop || !isByHand) {
                     if difference.isPassed(
                         by: bypass,
                         in: after,

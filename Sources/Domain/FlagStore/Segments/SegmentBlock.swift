@@ -26,7 +26,7 @@ struct SegmentBlock {
         }
     }
 
-    /// Bounds the conditions that are compared one by one; more count as unrelated.
+    /// Bounds the conditions that are compared one by one.
     private static let limitsMax = 16
 
     let key: String
@@ -36,6 +36,10 @@ struct SegmentBlock {
     private(set) var ahead: [Giver] = []
     /// Whether no rule stops them all, so that they go on to the rollout.
     private(set) var reachesRollout = false
+    /// The rules that give it its `limits`.
+    private var stopRules: [Rule] = []
+    /// Whether they have more conditions than it has kept.
+    private var isPartial = false
     private let segments: SegmentIndex
     /// For each segment so far, the conditions under which a member is in it.
     private var entrances: [String: [[Clause]]]
@@ -47,7 +51,7 @@ struct SegmentBlock {
     init(of key: String, in flag: Flag, _ segments: SegmentIndex) {
         (self.key, self.segments, self.entrances) = (key, segments, [key: [[]]])
         self.concerned = [key: true]
-        var (stopped, isNegated) = (0, false)
+        var (stopped, isAvoided) = (0, false)
         var (stops, unrelatedCount): ([[Clause]], Int?) = ([], nil)
         func giver(_ rule: Rule?, _ clauses: [Clause], _ share: RolloutPercentage) -> Giver {
             let count = unrelatedCount ?? stops.count
@@ -67,8 +71,10 @@ struct SegmentBlock {
             self.limits += limits
             if !limits.isEmpty {
                 stopped = self.ahead.count
+                self.stopRules.append(rule)
             } else if isConcerned {
-                isNegated = true
+                // The rule names the segment without stopping anybody, as one that negates it does.
+                isAvoided = true
             }
             guard !self.excludesMembers(rule.clauses) else { continue }
             if share == .none {
@@ -77,7 +83,7 @@ struct SegmentBlock {
                 self.ahead.append(giver(rule, rule.clauses, share))
             }
         }
-        guard self.limits.isEmpty || isNegated && self.limits.last != [] else {
+        guard self.limits.isEmpty || isAvoided && self.limits.last != [] else {
             self.ahead.removeLast(self.ahead.count - stopped)
             return
         }
@@ -98,13 +104,33 @@ struct SegmentBlock {
 
     /// Whether it stops all members whom an earlier version has stopped within its audience.
     func stopsAll(of earlier: SegmentBlock, in audience: [Clause]) -> Bool {
-        self.limits == earlier.limits || self.limits.last == []
+        guard self.limits.last != [] else { return true }
+        guard !earlier.isPartial || earlier.limits.last == [] else { return self.repeats(earlier) }
+        return self.limits == earlier.limits
             || Self.are(earlier.limits.map { $0 + audience }, within: self.limits)
+    }
+
+    /// Whether it has the same rules as an earlier version, and all that they depend on besides the members.
+    private func repeats(_ earlier: SegmentBlock) -> Bool {
+        var (keys, open): (Set, _) = ([self.key], self.stopRules.flatMap(\.clauses.segmentKeys))
+        while let key = open.popLast() {
+            guard keys.insert(key).inserted else { continue }
+            if self.segments.isChanged(key) { return false }
+            open += self.segments.rules(of: key).flatMap(\.segmentKeys)
+        }
+        return self.key == earlier.key
+            && self.stopRules.map(\.clauses) == earlier.stopRules.map(\.clauses)
     }
 
     /// Whether it stops none of the members who meet a condition.
     func spares(_ condition: [Clause]) -> Bool {
-        self.limits.count <= Self.limitsMax && self.limits.allSatisfy(condition.excludes)
+        !self.isPartial && self.limits.count <= Self.limitsMax
+            && self.limits.allSatisfy(condition.excludes)
+    }
+
+    /// Whether a member is in another segment only if that includes an ID of the member.
+    mutating func admitsOnlyByID(_ key: String) -> Bool {
+        key != self.key && self.segments.rules(of: key).allSatisfy { self.excludesMembers($0) }
     }
 
     /// Whether no member meets a condition.
@@ -134,7 +160,13 @@ struct SegmentBlock {
                 limits += clause.texts.flatMap { self.entrances(to: $0) }.map { $0 + rest }
             }
         }
-        return limits.contains([]) ? [[]] : Array(limits.prefix(Self.limitsMax))
+        return self.bounded(limits)
+    }
+
+    private mutating func bounded(_ conditions: [[Clause]]) -> [[Clause]] {
+        guard !conditions.contains([]) else { return [[]] }
+        if conditions.count > Self.limitsMax { self.isPartial = true }
+        return Array(conditions.prefix(Self.limitsMax))
     }
 
     /// Whether all members meet a clause about segments, or none; `nil` if they differ.
@@ -149,7 +181,7 @@ struct SegmentBlock {
         if let known = self.entrances[key] { return known }
         self.entrances[key] = []
         let all = self.segments.rules(of: key).flatMap { self.limits(of: $0) }
-        var found = all.contains([]) ? [[]] : Array(all.prefix(Self.limitsMax))
+        var found = self.bounded(all)
         if !found.isEmpty, let segment = self.segments[key], !segment.excluded.isEmpty {
             let excluded = segment.excluded.map(Value.string)
             let others = Clause(attribute: segment.field, .isIn, excluded, isNegated: true)
@@ -162,9 +194,8 @@ struct SegmentBlock {
     private mutating func isClosed(_ key: String) -> Bool {
         if let known = self.closed[key] { return known }
         self.closed[key] = false
-        let rules = self.segments.rules(of: key)
         let isClosed =
-            !rules.isEmpty && rules.allSatisfy { self.excludesMembers($0) }
+            !self.segments.rules(of: key).isEmpty && self.admitsOnlyByID(key)
             && self.segments.ids(of: key).isEmpty
         self.closed[key] = isClosed
         return isClosed

@@ -25,7 +25,7 @@ package struct SegmentBypass: Hashable {
     package let isStop: Bool
     /// Whether the flag no longer names it in that role.
     package let isDropped: Bool
-    /// The members who can newly get the flag, if it has stopped that; `nil` if it is dropped, unless a launch that has negated it is reverted.
+    /// The members who can newly get the flag, if it has stopped that; `nil` if it is dropped.
     package private(set) var lead: SegmentLead?
     /// The other segments in its role; for stops only those that no group passes, each with the IDs that are newly ahead of it.
     private var others: [String: Set<Value>] = [:]
@@ -52,18 +52,7 @@ package struct SegmentBypass: Hashable {
         self.successors = self.new.union(all.filter { $0 != key && after.segments.isChanged($0) })
         self.isForAll = after.flag.rollout == .all && after.flag.rolloutAudience.isEverybody
         let lead = { SegmentLead(over: $0, in: after, replacing: key, in: before) }
-        if isStop, !self.isDropped {
-            self.lead = lead(key)
-        } else if isStop, SegmentBlock(of: key, in: before.flag, before.segments).reachesRollout {
-            // A negated segment goes with the rules of its launch, so that no revert can keep it.
-            if before.flag.isServing, !after.flag.isServing {
-                self.lead = SegmentLead()
-            } else if self.new.isEmpty, case let rest = lead(key), rest.cause == nil,
-                FlagShares(before.flag).exceeds(FlagShares(after.flag))
-            {
-                self.lead = rest
-            }
-        }
+        if isStop, !self.isDropped { self.lead = lead(key) }
         if isStop, self.lead?.isEmpty != true, let field = before.segments[key]?.field {
             self.excepted = after.exceptions(of: field).subtracting(after.testers(of: field))
         }

@@ -87,7 +87,7 @@ package final class SegmentIndex {
     package func ids(of key: String) -> Set<Value> { self.entries(.included, of: key) }
 
     /// Those that its base lacks.
-    func ids(joining key: String) -> Set<Value> {
+    package func ids(joining key: String) -> Set<Value> {
         guard self.isChanged(key) else { return [] }
         let ids = self.newIDs[key] ?? self.ids(of: key).subtracting(self.base.ids(of: key))
         self.newIDs[key] = ids

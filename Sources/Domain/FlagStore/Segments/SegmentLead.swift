@@ -38,8 +38,7 @@ package struct SegmentLead: Hashable {
         self = search.run()
     }
 
-    /// That of a flag which is off.
-    init() {}
+    fileprivate init() {}
 
     /// Without the members who only might get the flag.
     var certain: SegmentLead {
@@ -52,7 +51,7 @@ package struct SegmentLead: Hashable {
 private struct LeadSearch {
     private let before: SegmentReach
     private let after: SegmentReach
-    private let old: SegmentBlock
+    private var old: SegmentBlock
     private var new: SegmentBlock
     private let field: String
     private var lead = SegmentLead()
@@ -90,6 +89,8 @@ private struct LeadSearch {
                 let isList =
                     rule.clauses.segmentKeys.isEmpty
                     || self.old.ahead.contains { $0.rule?.id == rule.id }
+                    || self.before.flag.targeting.rules.contains(rule)
+                        && self.old.excludesMembers(rule.clauses)
                 self.add(rule.clauses, isList: isList)
             } else {
                 self.note(.rollout)
@@ -133,6 +134,15 @@ private struct LeadSearch {
         for field in [self.field, Flag.targetingKeyName] + fields {
             guard let lists = self.after.lists(limiting: condition, to: field) else { continue }
             for list in lists { self.add(list, of: field, isList: isList) }
+            return
+        }
+        let segments = self.after.segments
+        for clause in condition where clause.comparison == .segment && !clause.isNegated {
+            guard clause.texts.allSatisfy({ self.new.admitsOnlyByID($0) }) else { continue }
+            for key in clause.texts {
+                let ids = segments.ids(of: key).subtracting(segments.entries(.excluded, of: key))
+                self.add(ids, of: segments[key]?.field ?? "", isList: isList)
+            }
             return
         }
         self.note(.group)

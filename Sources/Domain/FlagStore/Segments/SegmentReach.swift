@@ -15,14 +15,23 @@ package struct SegmentReach {
         (self.flag, self.segments) = (flag, segments)
         // Behind an exception for its whole segment, a rule gives the flag to nobody.
         var excepted: Set<String> = []
+        // Behind a rule that gives it to a whole segment, a negation of that keeps it from nobody.
+        var given: Set<String> = []
         for rule in flag.targeting.rules {
-            let isOff = flag.share(of: rule.serve) == .none
+            let share = flag.share(of: rule.serve)
+            let isOff = share == .none
             let named = rule.clauses.filter { $0.comparison == .segment && !$0.isNegated }
             guard isOff || !named.contains(where: { excepted.isSuperset(of: $0.texts) }) else {
                 continue
             }
-            if isOff, rule.clauses.count == 1 { excepted.formUnion(named.flatMap(\.texts)) }
-            var open = [(rule.clauses, isOff)]
+            let whole = rule.clauses.count == 1 ? named.flatMap(\.texts) : []
+            if isOff { excepted.formUnion(whole) } else if share == .all { given.formUnion(whole) }
+            let own = rule.clauses.filter {
+                isOff
+                    || $0.comparison == .segment
+                        && !($0.isNegated && given.isSuperset(of: $0.texts))
+            }
+            var open = [(own, isOff)]
             while let (clauses, isOff) = open.popLast() {
                 for clause in clauses where clause.comparison == .segment {
                     let stops = clause.isNegated != isOff

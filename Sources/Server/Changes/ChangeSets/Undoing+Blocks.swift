@@ -9,38 +9,38 @@ internal import Service
 
 /// The later decisions in other segments, which no merge of one object can see.
 extension Undoing {
-    /// The result for a flag, with the rules of the blocklists to which somebody has added since its change.
+    /// The result for a flag, with the blocklists to which somebody has added since its change.
     mutating func keepingBlocks(
         of present: Flag,
         in wanted: FlagDefinition,
         _ change: PastChange,
         in place: EnvironmentID
     ) throws(Status) -> FlagDefinition {
-        guard change.source != ChangeSet.switchSource else { return wanted }
-        let (index, result) = (self.context.store.segments(of: place), present.with(wanted))
-        let last = change.revisions.upperBound
-        var staying: Set<FlagStop> = []
-        for block in DroppedBlock.all(
+        let result = present.with(wanted)
+        let isDecision = Self.isDecision(after: change.revisions.upperBound)
+        let blocks = DroppedBlock.all(
             from: present,
             to: result,
-            in: place,
-            index,
-            isChanged: self.changed.contains
+            self.context.store.segments(of: place)
         ) {
-            for segment in block.segments where !staying.contains(block.stop) {
-                var search = SegmentStopSearch(
-                    ofMembersOf: segment,
-                    index,
-                    mustStay: Self.isDecision(after: last)
-                )
-                try search.read(self.ledger, of: self.organization, at: self.context.store.applied)
-                guard !search.found.isEmpty else { continue }
-                staying.insert(block.stop)
-                self.warnings.append(.blockStays(change.object.phrase, segment.subject))
+            self.changed.contains(ChangedObject(.segment, $0, in: place.environment))
+        }
+        var (stops, named, negated): (Set<FlagStop>, [String], [String]) = ([], [], [])
+        // The undo of an exception is meant for its users.
+        for block in blocks where block.stop == nil || change.source != ChangeSet.switchSource {
+            guard let key = try block.editedKey(in: place, self.context, isDecision: isDecision)
+            else { continue }
+            if let stop = block.stop {
+                stops.insert(stop)
+                named.append(key)
+            } else {
+                negated.append(key)
             }
         }
         var flag = wanted
-        flag.keep(staying, of: present, against: result, kept: [])
+        flag.keep(stops, of: present, against: result, kept: [])
+        if flag.except(segments: negated, replacing: present) { named += negated }
+        self.warnings += named.map { .blockStays(change.object.phrase, $0) }
         return flag
     }
 

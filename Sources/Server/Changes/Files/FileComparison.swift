@@ -64,14 +64,18 @@ struct FileComparison: Sendable {
                     merged[object] == nil
                     ? protected.amend(&flag, of: object, kept: kept, ignored: step.ignored)
                     : protected.amend(merged: &flag, of: object)
-                return FileDrift.list([object: lists], of: all.owner)
+                let blocks = protected.addExceptions(to: &flag, of: object)
+                return FileDrift.list(
+                    [object: lists.merging(blocks) { own, _ in own }],
+                    of: all.owner
+                )
             } amendSegment: { step, segment in
                 let object = step.change.object
                 let lists = protected.amend(&segment, in: object.environment)
                 return FileDrift.list([object: lists], of: all.owner)
             }
         }
-        try source?.amendSchedules(after: plan, in: context.store)
+        try source?.amendSchedules(after: plan, in: context)
         self.plan = plan
         let time = try ScheduledTime(plan.request.terms.at, of: all.owner, in: context)?.time
         let undone = causes.mapValues { $0.filter(\.value.isRollback) }.filter { !$1.isEmpty }

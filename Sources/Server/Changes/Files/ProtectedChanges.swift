@@ -16,10 +16,6 @@ struct ProtectedChanges: Sendable {
     private var searches: [ChangedObject: FieldSearch] = [:]
     /// By the segment that is stored.
     private var segments: [ChangedObject: SegmentStopSearch] = [:]
-    /// By their flags.
-    private var dropped: [ChangedObject: [DroppedBlock]] = [:]
-    /// The searches in their segments.
-    private var blocklists: [ChangedObject: SegmentStopSearch] = [:]
     private var bypasses = BypassSearches()
     private var awaited = AwaitedIDs()
 
@@ -122,40 +118,10 @@ struct ProtectedChanges: Sendable {
             of: owner,
             for: request,
             at: time,
+            from: earlier.store,
             in: context
         )
         self.takeSchedules(after: time, about: wholes, from: earlier.store)
-        self.findDroppedBlocks(among: readable, about: wholes, for: request)
-    }
-
-    private mutating func findDroppedBlocks(
-        among differences: [ObjectChange],
-        about wholes: Set<ChangedObject>,
-        for request: ApplyRequest
-    ) {
-        for change in differences {
-            guard let stops = self.searches[change.object]?.stops else { continue }
-            let place = EnvironmentID(
-                organization: self.owner,
-                environment: change.object.environment
-            )
-            let index = self.context.store.segments(of: place)
-            let blocks = DroppedBlock.all(
-                from: stops.present,
-                to: stops.other,
-                in: place,
-                index,
-                isChanged: wholes.contains
-            )
-            self.dropped[change.object] = blocks.isEmpty ? nil : blocks
-            for segment in blocks.flatMap(\.segments) where self.blocklists[segment] == nil {
-                self.blocklists[segment] = SegmentStopSearch(
-                    ofMembersOf: segment,
-                    index,
-                    mustStay: change.keepsStops(for: request, by: self.context.caller)
-                )
-            }
-        }
     }
 
     /// Compares the differences with the schedules of some flags and whole segments; `nil` is now.
@@ -236,12 +202,21 @@ struct ProtectedChanges: Sendable {
         for object in searches.filter({ $1.stops?.found.isEmpty == false }).keys {
             if let elements = sent(object) { searches[object]?.stops?.leave(elements) }
         }
-        let blocklists = try self.stops(self.blocklists, reading: ledger, leaving: sent)
-        for (flag, blocks) in self.dropped {
+        let passed = try self.stops(self.bypasses.passed, reading: ledger, leaving: sent)
+        var exceptions: [ChangedObject: Protection.Exceptions] = [:]
+        for (flag, blocks) in self.bypasses.dropped {
             for block in blocks {
-                let edits = block.segments.compactMap { blocklists[$0] }.flatMap(\.found.values)
-                if let last = edits.map(\.revision).max() {
-                    searches[flag]?.stops?.keep(block, for: last)
+                let lists = block.keys.map {
+                    passed[ChangedObject(.segment, $0, in: flag.environment)]
+                }
+                guard let last = lists.compactMap({ $0?.lastAddition }).max() else { continue }
+                if let stop = block.stop {
+                    searches[flag]?.stops?.keep(stop, for: last)
+                } else if let present = self.context.store.flag(
+                    EnvironmentID(organization: self.owner, environment: flag.environment),
+                    FlagKey(flag.subject)
+                )?.flag {
+                    exceptions[flag, default: (present, [:])].segments[block.keys[0]] = last
                 }
             }
         }
@@ -256,7 +231,10 @@ struct ProtectedChanges: Sendable {
             }
             return causes.isEmpty ? nil : causes
         }
-        let needed = Self.neededSegments(by: searches, segments).map {
+        let excepted = exceptions.flatMap { flag, own in
+            own.segments.map { (ChangedObject(.segment, $0, in: flag.environment), $1) }
+        }
+        let needed = (excepted + Self.neededSegments(by: searches, segments)).map {
             ($0, DriftCause.turnedOff($1))
         }
         let stops = self.scheduledStops
@@ -272,9 +250,13 @@ struct ProtectedChanges: Sendable {
             causes,
             stops: searches.compactMapValues(\.stops),
             segments: segments,
-            passed: try Array(
-                self.stops(self.bypasses.passed, reading: ledger, leaving: sent).values
-            )
+            exceptions: exceptions,
+            returning: try self.bypasses.returning.found(
+                in: ledger,
+                of: self.owner,
+                at: self.context.store.applied
+            ),
+            passed: try Array(passed.values)
                 + self.stops(self.bypasses.unseen, reading: ledger, leaving: nil).values,
             lists: self.bypasses.lists.edits,
             scheduled: searches.compactMapValues(\.scheduled),
@@ -372,67 +354,6 @@ struct ProtectedChanges: Sendable {
         guard !self.searches.isEmpty else { return Protection() }
         return try await service.records(of: self.owner) { ledger throws(Status) in
             try self.result(reading: ledger)
-        }
-    }
-}
-
-extension FlagStore {
-    /// The flags with segments that are in the archive after some objects were removed.
-    fileprivate func archive(
-        of place: EnvironmentID,
-        after removed: Set<ChangedObject>
-    ) -> [FlagKey: Flag] {
-        let flags = (self.view(of: place)?.unsortedFlags.map(\.flag) ?? []).filter { flag in
-            (flag.isArchived
-                || removed.contains(ChangedObject(.flag, flag.key.rawValue, in: place.environment)))
-                && !flag.targeting.segmentKeys.isEmpty
-        }
-        return Dictionary(uniqueKeysWithValues: flags.map { ($0.key, $0) })
-    }
-
-    /// A command as a file would state it: with the new lists of the rollout's group as its audience, although rules store them.
-    fileprivate func stating(_ command: Command, like file: ObjectFields) -> Command {
-        guard case .updateFlag(let place, let key, var patch) = command, patch.hasGroupRules,
-            let present = self.flag(place, key)?.flag
-        else { return command }
-        var flag = present
-        patch.fill(&flag.definition)
-        let (old, new) = (present.rolloutAudience, flag.rolloutAudience)
-        let stated = { (list: KeyPath<Audience, [String]>) in
-            let ids = new[keyPath: list]
-            // A list that only moves to the rules has not changed.
-            let isSame = ids == old[keyPath: list]
-            return isSame && flag.audience[keyPath: list].isEmpty ? nil : ids
-        }
-        (patch.plans, patch.roles) = (stated(\.plans), stated(\.roles))
-        (patch.companies, patch.regions) = (stated(\.companies), stated(\.regions))
-        // Rules that only store the audience of the file are no difference from it.
-        let arranged = FileForm(of: file).arranging(flag)
-        if ObjectFields(arranged.definition.document).differing(from: file).isDisjoint(
-            with: ObjectFields.audienceNames
-        ),
-            flag.audience != arranged.audience
-        {
-            patch.rules?.removeAll(where: \.isRolloutCondition)
-        }
-        return .updateFlag(place, key, patch)
-    }
-}
-
-extension ObjectChange {
-    /// Whether the stops of a row of history stay against it: no file made them, and its export lacks them.
-    func keepsStops(
-        for request: ApplyRequest,
-        by caller: Caller
-    ) -> @Sendable (ObjectRow) -> Bool {
-        let (exported, actor) = (self.revision, caller.actor)
-        // The changes of others refuse such an export instead.
-        let isChecked = exported > .zero && request.sourceName.isEmpty
-        return { row in
-            guard row.source != FilePlan.source else { return false }
-            return row.isScheduled
-                || row.revision > exported
-                    && (!isChecked || Principal(row.actor).actor.isSame(as: actor))
         }
     }
 }

@@ -15,6 +15,9 @@ struct Protection: Sendable {
         case takenBack(Revision, fields: [String])
     }
 
+    /// The stored version of a flag, and the blocklists that it has negated, each with the last revision that has added to it.
+    typealias Exceptions = (present: Flag, segments: [String: Revision])
+
     private let doubts: [ChangedObject: Doubt]
     /// The flags whose audience is a group that somebody has added, and no limit for the share of the files.
     let earlyAccess: Set<ChangedObject>
@@ -23,6 +26,10 @@ struct Protection: Sendable {
     private var stops: [ChangedObject: StopSearch]
     /// By the segment that is stored.
     private var segments: [ChangedObject: SegmentStopSearch]
+    /// By the flags that need them after the files.
+    private let exceptions: [ChangedObject: Exceptions]
+    /// By their segments.
+    private let returning: [ChangedObject: ReturningIDs.Found]
     /// Those for the entries that stay in their segments.
     private let passed: [SegmentStopSearch]
     /// The scheduled edits of the segments that a flag can pass.
@@ -37,6 +44,8 @@ struct Protection: Sendable {
         _ causes: DriftCauses = [:],
         stops: [ChangedObject: StopSearch] = [:],
         segments: [ChangedObject: SegmentStopSearch] = [:],
+        exceptions: [ChangedObject: Exceptions] = [:],
+        returning: [ChangedObject: ReturningIDs.Found] = [:],
         passed: [SegmentStopSearch] = [],
         lists: [ChangedObject: [ScheduledIDs]] = [:],
         scheduled: [ChangedObject: ScheduledElements] = [:],
@@ -46,6 +55,7 @@ struct Protection: Sendable {
         earlyAccess: Set<ChangedObject> = []
     ) {
         (self.awaited, self.doubts, self.earlyAccess) = (awaited, doubts, earlyAccess)
+        (self.exceptions, self.returning) = (exceptions, returning)
         (self.passed, self.lists) = (passed.filter { !$0.found.isEmpty }, lists)
         (self.causes, self.scheduled, self.laterStops) = (causes, scheduled, laterStops)
         // An object that is left out has no other drift.
@@ -82,7 +92,8 @@ struct Protection: Sendable {
                 }
             )
         }
-        return self.adding(\.isInList).adding(lists).adding(self.scheduledEdits(in: differences))
+        return self.adding(\.isInList).adding(lists).adding(self.exceptions.mapValues(Self.causes))
+            .adding(self.scheduledEdits(in: differences))
     }
 
     /// The warnings about the differences that only a source could decide, if files write some objects.
@@ -146,15 +157,23 @@ struct Protection: Sendable {
             ?? all.lazy.compactMap(rules.failure).first
     }
 
-    /// Gives a segment the IDs and rules that keep a flag from somebody, and leaves out its scheduled edits; returns the causes of those differences.
+    /// Gives a segment the IDs and rules that keep a flag from somebody, and leaves out its removed pilots and scheduled edits; returns the causes of those differences.
     func amend(_ segment: inout SegmentDefinition, in environment: String) -> [String: DriftCause] {
-        let scheduled = self.awaited.leave(in: &segment, of: environment)
-        guard !self.segments.isEmpty else { return scheduled }
+        var causes = self.awaited.leave(in: &segment, of: environment)
+        if let (ids, revision) = self.returning[
+            ChangedObject(.segment, segment.key, in: environment)
+        ],
+            segment.included.contains(where: { ids.contains(.string($0)) })
+        {
+            segment.included.removeAll { ids.contains(.string($0)) }
+            causes[ObjectFields.included] = .turnedOff(revision)
+        }
+        guard !self.segments.isEmpty else { return causes }
         let searches = ([segment.key] + segment.partKeys).compactMap {
             self.segments[ChangedObject(.segment, $0, in: environment)]
         }
         return segment.keep(searches.filter { [key = segment.key] in $0.whole.subject == key })
-            .mapValues(DriftCause.turnedOff).merging(scheduled) { stop, _ in stop }
+            .mapValues(DriftCause.turnedOff).merging(causes) { stop, _ in stop }
     }
 
     /// Gives a flag the stops of its lists and leaves out their scheduled edits; returns the causes of those differences.
@@ -199,6 +218,24 @@ struct Protection: Sendable {
             flag.keep(Set(search.found.keys), of: search.present, against: merged, kept: [])
         }
         return causes.merging(search.causes(ofOverridesOf: merged, lackingIn: flag)) { $1 }
+    }
+
+    /// Gives a flag an exception for each blocklist that its rules no longer negate, and returns the causes of that difference.
+    func addExceptions(
+        to flag: inout FlagDefinition,
+        of object: ChangedObject
+    ) -> [String: DriftCause] {
+        guard var own = self.exceptions[object] else { return [:] }
+        // Drift or a schedule can have kept the rules.
+        guard flag.targeting.rules != own.present.targeting.rules else { return [:] }
+        let named = Set(flag.targeting.segmentKeys)
+        own.segments = own.segments.filter { !named.contains($0.key) }
+        let isAdded = flag.except(segments: own.segments.keys.sorted(), replacing: own.present)
+        return isAdded ? Self.causes(of: own) : [:]
+    }
+
+    private static func causes(of exceptions: Exceptions) -> [String: DriftCause] {
+        exceptions.segments.values.max().map { [Flag.Field.rules.rawValue: .turnedOff($0)] } ?? [:]
     }
 
     private func adding(_ isCounted: (FlagStop) -> Bool) -> DriftCauses {

@@ -4,6 +4,7 @@ internal import BanderaWire
 internal import FlagStore
 internal import Flags
 internal import Ledger
+internal import Merging
 internal import Service
 
 extension Promotion {
@@ -43,6 +44,11 @@ extension Promotion {
                 all.append((flag.key, bypass))
                 guard !self.included.contains(.rules) else { continue }
                 guard bypass.isStop else {
+                    try self.refuseReturn(
+                        of: bypass.entries(.removed, in: after),
+                        to: bypass.key,
+                        earlier
+                    )
                     let entries = bypass.entries(.excluded, in: after)
                     guard
                         let ids = try self.ownEdits(.excluded, of: entries, in: bypass.key, earlier)
@@ -88,6 +94,7 @@ extension Promotion {
         _ earlier: ScheduledHistory
     ) throws(Status) {
         let isBlocklist = self.context.store.isBlocklist(key, in: self.target)
+        if !isBlocklist { try self.refuseReturn(of: after.ids(joining: key), to: key, earlier) }
         let edit: SegmentBypass.Edit = isBlocklist ? .added : .excluded
         var lost = after.base.entries(edit.list, of: key).subtracting(
             after.entries(edit.list, of: key)
@@ -100,7 +107,46 @@ extension Promotion {
         throw Status(Refusal(code: .illegalTransition, message: message(key, self.target, names)))
     }
 
-    /// Those of some entries of a segment of the target whose edit no promotion has made.
+    /// Refuses to bring back those of some IDs that a person has removed from a segment of the target.
+    private func refuseReturn(
+        of ids: Set<Value>,
+        to key: String,
+        _ earlier: ScheduledHistory
+    ) throws(Status) {
+        guard let names = try self.ownEdits(.removed, of: ids, in: key, earlier).names else {
+            return
+        }
+        let message = Phrase.promotionReturnsIDs(names, key, self.target)
+        throw Status(Refusal(code: .illegalTransition, message: message))
+    }
+
+    /// Gives a flag an exception for each blocklist that its rules no longer negate, if somebody has added to that in the target.
+    mutating func keepNegatedBlocks(
+        of present: Flag,
+        in wanted: inout FlagDefinition
+    ) throws(Status) {
+        guard !self.included.contains(.rules) else { return }
+        let index = self.context.store.segments(of: self.target)
+        var keys: [String] = []
+        for block in DroppedBlock.all(
+            from: present,
+            to: present.with(wanted),
+            index,
+            isChanged: { _ in self.replacesSegments }
+        )
+        where block.stop == nil {
+            let key = try block.editedKey(in: self.target, self.context) {
+                $0.source != ChangeSet.promotionSource
+            }
+            keys += key.map { [$0] } ?? []
+        }
+        guard wanted.except(segments: keys, replacing: present), self.chosen.contains(present.key)
+        else { return }
+        let name = ChangedObject(.flag, present.key.rawValue, in: self.target.environment).phrase
+        self.draft.warnings += keys.map { .blockStays(name, $0) }
+    }
+
+    /// Those of some entries of a segment of the target whose edit no promotion has made; for a removal, only by the edit of a list.
     private func ownEdits(
         _ edit: SegmentBypass.Edit,
         of entries: Set<Value>,
@@ -109,7 +155,10 @@ extension Promotion {
     ) throws(Status) -> Set<Value> {
         guard !entries.isEmpty else { return [] }
         let object = ChangedObject(.segment, key, in: self.target.environment)
-        var search = SegmentStopSearch(in: object) { $0.source != ChangeSet.promotionSource }
+        var search = SegmentStopSearch(in: object) {
+            edit == .removed
+                ? $0.source == ChangeSet.listSource : $0.source != ChangeSet.promotionSource
+        }
         search.add(edit, of: entries)
         for row in earlier.rows(of: object) { search.take(row) }
         try search.read(

@@ -130,6 +130,7 @@ struct Promotion {
             )
         }
         try self.keepExceptions(of: present, in: &wanted, from: original)
+        try self.keepNegatedBlocks(of: present, in: &wanted)
         if wanted.targeting.rules != own.targeting.rules { wanted.removeRepeatedLimits() }
         return wanted
     }

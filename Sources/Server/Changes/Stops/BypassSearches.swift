@@ -1,8 +1,10 @@
 internal import BanderaClientProtocol
+internal import BanderaReleases
 internal import BanderaWire
 internal import Declarative
 internal import FlagStore
 internal import Flags
+internal import Ledger
 internal import Merging
 internal import Service
 
@@ -13,15 +15,21 @@ struct BypassSearches: Sendable {
     /// The same for edits that no files have decided: in the earlier life of a segment that they create, or beside a stored copy.
     private(set) var unseen: [ChangedObject: SegmentStopSearch] = [:]
     private(set) var lists = ScheduledLists()
+    /// The blocklists that each flag loses; `passed` searches all their members.
+    private(set) var dropped: [ChangedObject: [DroppedBlock]] = [:]
+    private(set) var returning = ReturningIDs()
 
     init() {}
 
-    /// - Parameter time: that of the files; `nil` is now.
+    /// - Parameters:
+    ///   - time: that of the files; `nil` is now.
+    ///   - start: the state at that time.
     init(
         among differences: [ObjectChange],
         of owner: String,
         for request: ApplyRequest,
         at time: Timestamp?,
+        from start: FlagStore,
         in context: PlanningContext
     ) {
         let store = context.store
@@ -62,6 +70,39 @@ struct BypassSearches: Sendable {
                 if edit == .removed { entries = entries.filter { isSent($0, segment) } }
                 self.passed[segment, default: .init(in: segment, mustStay: mustStay)]
                     .add(edit, of: entries)
+            }
+        }
+        for edit in edits {
+            let mustStay = { (change: ObjectChange) in
+                change.keepsStops(for: request, by: context.caller)
+            }
+            self.addDroppedBlocks(of: edit, from: start, mustStay)
+            if hasSource { self.returning.add(edit, isSent: isSent, mustStay) }
+        }
+    }
+
+    private mutating func addDroppedBlocks(
+        of edit: EnvironmentEdit,
+        from start: FlagStore,
+        _ mustStay: (ObjectChange) -> @Sendable (ObjectRow) -> Bool
+    ) {
+        let index = edit.segments.base
+        let changed = Set(edit.lists.map(\.object.shown.subject))
+        for (key, change) in edit.flags.sorted(by: { $0.key < $1.key }) {
+            guard let flag = start.flag(edit.place, key)?.flag, !flag.targeting.segmentKeys.isEmpty,
+                let other = try? FlagDefinition(document: change.after)
+            else { continue }
+            let blocks = DroppedBlock.all(
+                from: flag,
+                to: Flag(unstored: other),
+                index,
+                isChanged: changed.contains
+            )
+            self.dropped[change.object] = blocks.isEmpty ? nil : blocks
+            for key in blocks.flatMap(\.keys) {
+                let whole = ChangedObject(.segment, key, in: edit.place.environment)
+                self.passed[whole, default: .init(in: whole, mustStay: mustStay(change))]
+                    .addMembers(in: index)
             }
         }
     }

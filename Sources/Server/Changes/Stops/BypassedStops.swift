@@ -1,3 +1,4 @@
+internal import Advice
 internal import BanderaClientProtocol
 internal import BanderaReleases
 internal import Declarative
@@ -118,7 +119,7 @@ extension BypassedStops.Passage {
         of entries: Set<Value>,
         in origin: String
     ) -> FileFailure? {
-        guard let ids = entries.names else { return nil }
+        guard let ids = edit == .addedRule ? entries.ruleTexts : entries.names else { return nil }
         let (made, keeping, ending) =
             switch edit {
             case .excluded: ("excluded from", "exclude it from", "remove it from 'excluded' of")
@@ -191,5 +192,14 @@ extension BypassedStops.Passage {
         case .rollout: first
         case nil: "neither name it ahead of segment \(key), nor exclude it there"
         }
+    }
+}
+
+extension Set<Value> {
+    /// The first of these rules of a segment as people write them; `nil` for none.
+    fileprivate var ruleTexts: String? {
+        let document: Value = ["key": "rules", "rules": .array(Array(self))]
+        let rules = (try? SegmentDefinition(document: document))?.rules ?? []
+        return rules.isEmpty ? self.names : rules.map { "'\($0.text)'" }.sorted().shortList { $0 }
     }
 }

@@ -63,6 +63,17 @@ final class EnvironmentEdit {
         return Versions(stored: flag, before: versions[0], after: versions[1])
     }
 
+    /// The segments that keep one of the flags that it reaches from their members afterwards.
+    var blocklists: Set<String> {
+        let flags = self.reached.compactMap { key in
+            self.versions(of: key)?.after
+                ?? self.flags[key].flatMap { try? FlagDefinition(document: $0.after) }.map(
+                    Flag.init(unstored:)
+                )
+        }
+        return Set(flags.flatMap { SegmentReach(of: $0, in: self.segments).stopping })
+    }
+
     /// The beginning of a refusal because of one flag.
     func refusal(for key: FlagKey) -> String {
         "nothing was changed: with these files, flag \(key) in \(self.place)"

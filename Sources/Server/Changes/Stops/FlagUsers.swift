@@ -1,3 +1,4 @@
+internal import Advice
 internal import BanderaReleases
 internal import FlagStore
 internal import Flags
@@ -19,13 +20,14 @@ struct FlagUsers {
     private var stated: [Place: Set<Value>] = [:]
     /// The shares of its places.
     private var shares: Set<RolloutPercentage> = [.all]
-    /// The share of everybody.
+    /// The share of everybody; weights give some of them another value.
     private let common: RolloutPercentage
 
     init(of flag: Flag, in segments: SegmentIndex) {
         (self.reach, self.segments) = (SegmentReach(of: flag, in: segments), segments)
         let ranking = FlagRanking(flag)
-        self.common = ranking.groups.groups.first { $0.condition.isEmpty }?.share ?? .none
+        let everybody = flag.isDivided ? nil : ranking.groups.groups.first { $0.condition.isEmpty }
+        self.common = everybody?.share ?? .none
         for row in ranking.rows {
             if let list = row.list {
                 self.stated[Place(field: list.field, share: row.share), default: []]

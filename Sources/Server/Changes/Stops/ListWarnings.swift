@@ -82,13 +82,9 @@ struct ListWarnings {
         }
     }
 
-    /// The members who leave a segment for which the switch has turned a flag off, and get that flag.
+    /// The members who leave a segment for which a flag is off, and get that flag.
     private func leavers(of key: String, in name: FlagKey, _ reach: SegmentReach) -> [Phrase] {
-        guard let flag = self.store.flag(self.place, name)?.flag,
-            FlagRanking(flag).rows.contains(where: {
-                $0.isException && $0.own?.rule.clauses.segmentKeys.contains(key) == true
-            })
-        else { return [] }
+        guard let flag = self.store.flag(self.place, name)?.flag else { return [] }
         let ids = reach.members(leaving: key, since: SegmentReach(of: flag, in: self.segments.base))
         return ids.subtracting([.null]).names.map { [.leavesException(name, $0, key)] }
             ?? (ids.isEmpty ? [] : [.ruleLeavesException(name, key)])

@@ -77,8 +77,8 @@ struct StopSearch: Sendable {
     }
 
     /// Keeps the rule of a blocklist for the revision that has added to it.
-    mutating func keep(_ block: DroppedBlock, for revision: Revision) {
-        self.found[block.stop] = (Flag.Field.rules.rawValue, revision)
+    mutating func keep(_ stop: FlagStop, for revision: Revision) {
+        self.found[stop] = (Flag.Field.rules.rawValue, revision)
     }
 
     /// Leaves the stops of lists that a source has sent to its files.

@@ -94,6 +94,12 @@ extension Phrase {
         es:
             "el segmento {0} en {1} dejaría de excluir a {2}: para evitarlo, exclúyelos en el origen; para permitirlo, agrégalos antes al segmento en el destino"
     )
+    static let promotionReturnsIDs = Phrase(
+        en:
+            "this would bring back {0}, which somebody has removed from segment {1} in {2}: to keep that, remove them in the source; to end it, add them to that segment in the target first",
+        es:
+            "esto traería de vuelta a {0}, que alguien quitó del segmento {1} en {2}: para evitarlo, quítalos en el origen; para permitirlo, agrégalos antes a ese segmento en el destino"
+    )
     static let promotionGoesAhead = Phrase(
         en:
             "flag {0} in {1} would have more users ahead of segment {3}, and might no longer be off for {2}: to keep that, first turn the flag off for that segment there with 'flag off --segment'; to end it, include the rules",

@@ -108,6 +108,7 @@ package struct FilePlan: Sendable {
             .filter { !entries($0).contains(where: \.fields.isEmpty) }
         }
         try plan.amendSteps(amend, amendSegment)
+        plan.keepSegmentsOfDrift()
         if self.request.isImport {
             plan.steps =
                 try ImportMerge.detaching(before: plan.steps, in: self.current) + plan.steps
@@ -150,6 +151,39 @@ package struct FilePlan: Sendable {
             }
         }
         self.steps = steps
+    }
+
+    /// Prunes no segment that a flag of the files needs only for its drift.
+    private mutating func keepSegmentsOfDrift() {
+        let isRemoval = { (step: ApplyStep) in
+            step.change.object.kind == .segment && step.change.after == .null
+        }
+        guard self.steps.contains(where: isRemoval) else { return }
+        let results = Dictionary(
+            self.steps.compactMap { step in step.definition.map { (step.change.object, $0) } }
+        ) { $1 }
+        var needed: Set<ChangedObject> = []
+        for item in self.desired.flags {
+            let place = item.environment
+            let result =
+                results[item.object] ?? self.current.flags[place]?[item.definition.key]?.definition
+            var open = (result?.targeting.segmentKeys ?? []).filter {
+                !item.definition.targeting.segmentKeys.contains($0)
+            }
+            while let key = open.popLast() {
+                guard needed.insert(ChangedObject(.segment, key, in: place.environment)).inserted
+                else { continue }
+                open += self.current.segments[place]?[key]?.definition.segmentKeys ?? []
+            }
+        }
+        let stays = { (step: ApplyStep) in isRemoval(step) && needed.contains(step.change.object) }
+        self.drift += self.steps.filter(stays).flatMap {
+            FileDrift.list(
+                [$0.change.object: [ObjectFields.existence: .unchanged]],
+                of: $0.organization
+            )
+        }
+        self.steps.removeAll(where: stays)
     }
 
     /// Refuses archived flags, where no node can tell whether a file has pruned them.

@@ -11,9 +11,9 @@ extension Phrase {
     )
     static let driftInList = Phrase(
         en:
-            "drift in {0}: what others have added or removed stays; to have only the list of the files, use overwrite",
+            "drift in {0}: what others have added or removed stays; to end the drift, copy it into the files, or discard it with overwrite",
         es:
-            "drift en {0}: se conserva lo que otros agregaron o quitaron; para tener solo la lista de los archivos, usa overwrite"
+            "drift en {0}: se conserva lo que otros agregaron o quitaron; para terminar el drift, cópialo a los archivos o descártalo con overwrite"
     )
     static let editedListStays = Phrase(
         en:
