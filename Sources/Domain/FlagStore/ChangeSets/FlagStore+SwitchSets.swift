@@ -98,7 +98,7 @@ extension FlagStore {
         {
             return true
         }
-        guard later.set.isSwitch,
+        guard later.set.isSwitch || later.set.source == ChangeSet.undoSource,
             let object = Claims(of: later.parts).sharedObject(
                 with: claims,
                 among: FlagPatch.lists.union([.rollout])

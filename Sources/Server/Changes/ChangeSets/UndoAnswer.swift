@@ -50,7 +50,7 @@ extension UndoRequest: ChangeSetRequest {
             throw Status(Refusal(code: .illegalTransition, message: .releaseStepStays(asked)))
         }
         var undoing = Undoing(
-            context: context,
+            context: try context.anticipating(self.terms, of: self.organization),
             ledger: ledger,
             organization: self.organization,
             changed: Set(changes.map(\.object))
@@ -60,11 +60,16 @@ extension UndoRequest: ChangeSetRequest {
         var draft = ChangeDraft(try undoing.writes(), source: Self.source)
         try undoing.checkLaterBlocks(passedBy: draft.writes, since: changes)
         draft.warnings = undoing.warnings
+        if let set = context.store.changeSet(id, of: self.organization)?.set,
+            let names = IDSet(set.confirmedIDs + set.confirmedExclusions).values.names
+        {
+            draft.warnings.append(.undoLeavesConfirmed(set.id, names))
+        }
         draft.undoes = id
         draft.repeatsOneObject = changes.count == 1
         if changes.count == 1, let (place, flags) = undoing.reverted.first,
-            let wanted = flags.values.first, let flag = context.store.flag(place, wanted.key)?.flag,
-            let view = context.store.view(of: place)
+            let wanted = flags.values.first, case let store = undoing.context.store,
+            let flag = store.flag(place, wanted.key)?.flag, let view = store.view(of: place)
         {
             let wording = SwitchWording(flag, in: place, FlagSource(view, at: context.now), context)
             draft.summary = wording.summary(ifUsersChangeIn: wanted, isLater: self.terms.isLater)

@@ -74,6 +74,12 @@ extension Phrase {
         en: "this leaves out {0}, which somebody has edited again in {1} since",
         es: "esto omite a {0}, que alguien volvió a editar después en {1}"
     )
+    static let undoLeavesConfirmed = Phrase(
+        en:
+            "change set {0} also named {1} without changing them: they stay as they are, and do not return to a waiting edit that lost them",
+        es:
+            "el conjunto de cambios {0} también nombró a {1} sin cambiarlos: se quedan como están, y no vuelven a una edición en espera que los perdió"
+    )
     static let undoOfUnusedList = Phrase(
         en:
             "no flag uses {0}, so this changes no value; if another segment has its place, edit that one",
