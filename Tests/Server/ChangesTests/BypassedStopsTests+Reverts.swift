@@ -208,4 +208,16 @@ extension BypassedStopsTests {
         _ = try commit("beta", ["ana", "eva"])
         #expect(try self.admin.command("undo \(id) --yes").error.contains("no flag uses"))
     }
+
+    @Test(arguments: ["", "--at 1h"]) func aRemovalDuringARevertOutlastsTheRelaunch(
+        option: String
+    ) throws {
+        let rules = "rules: ['p: segment pilots -> on']"
+        try self.launch(rules, pilots: "ana, eva")
+        try self.launch("rules: []")
+        try self.admin.run("segment remove pilots ana \(option)")
+        self.admin.cluster.skip(.seconds(3_601))
+        try self.launch(rules, pilots: "ana, eva")
+        #expect(try self.served("ana", "eva") == [false, true])
+    }
 }

@@ -131,4 +131,29 @@ extension WaitingListTests {
         #expect(try self.admin.run("segment get beta")["included"].array.count == 4_007)
         #expect(try !self.admin.output("schedule list --finished -o json").contains("xxx"))
     }
+
+    @Test func aRemovalEndsTheExtensionOfAnAccess() throws {
+        let time = self.admin.cluster.now.advanced(by: 3_600_000).rfc3339
+        try self.author.run("segment remove beta a b --at \(time)")
+        try self.reviewer.run("segment add beta a --at \(time)")
+        try self.admin.run("segment remove beta a")
+        #expect(try self.members(after: 1) == [])
+    }
+
+    @Test func anUndoNamesTheIDsThatItsChangeHasOnlyFound() throws {
+        let id = try self.author.run("segment add beta b c")["id"]
+        #expect(try self.author.command("undo \(id) --yes").error.contains(#"also named "b""#))
+    }
+
+    @Test func aReviewerLearnsOfTheIDsThatAReplacementLeaves() throws {
+        let ids = try ["c", "d"].map {
+            try self.author.run("segment add beta a \($0) --only --propose --yes")["id"]
+        }
+        try self.reviewer.run("proposal approve \(ids[0]) --yes")
+        #expect(
+            try self.reviewer.command("proposal approve \(ids[1]) --yes").error.contains(
+                "have joined since will stay"
+            )
+        )
+    }
 }

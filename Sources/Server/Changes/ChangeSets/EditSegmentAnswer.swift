@@ -178,7 +178,12 @@ extension EditSegmentRequest: ChangeSetRequest {
         let list = ChangedObject(.segment, self.key, in: made.environment.environment)
         let proposed = present.waitingSets(of: self.organization, after: nil).proposals
             .filter { $0.parts.first?.object == list }.compactMap { SegmentPatch($0.parts) }
-        let leaving = IDSet(made.added + proposed.flatMap(\.removed))
+        // An ID that it keeps from a removal of its own time never leaves.
+        let time = try? ScheduledTime(self.terms.at, of: self.organization, in: present)?.time
+        let kept = present.store.schedules(of: self.organization)
+            .filter { $0.set.at == time && $0.parts.first?.object == list }
+            .flatMap { SegmentPatch($0.parts)?.removed ?? [] }
+        let leaving = IDSet(made.added.lacking(in: kept) + proposed.flatMap(\.removed))
         // A block that has its start already is ended; a second one is another decision.
         let blocked = IDSet(isBlocklist ? made.removed : [])
         patch.awaited =

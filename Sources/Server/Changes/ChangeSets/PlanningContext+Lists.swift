@@ -190,6 +190,15 @@ extension PlanningContext {
         }
     }
 
+    /// Warns if a proposed replacement of a list is older than the list, whose new members it leaves.
+    func warnings(aboutOutlasted patch: SegmentPatch, of set: ChangeSet) -> [Phrase] {
+        let lookup = { self.store.segment(patch.environment, $0) }
+        guard patch.isExclusive, set.at == nil,
+            let last = lookup(patch.key)?.stamped(lookup).revision, last > set.id
+        else { return [] }
+        return [.replacementIsOlder(patch.key, last)]
+    }
+
     /// A patch for a time without the IDs that newer schedules of that time decide otherwise: it will run after them.
     func yielding(
         _ patch: SegmentPatch,

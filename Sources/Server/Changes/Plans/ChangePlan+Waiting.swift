@@ -42,6 +42,7 @@ extension ChangePlan {
         if let patch = SegmentPatch(stored.parts) {
             self.patch = parts
             self.warn(context.warnings(aboutLate: patch, of: set))
+            self.warn(context.warnings(aboutOutlasted: patch, of: set))
         }
         let start = self
         let author = self.author(under: Mandate(of: set), in: context)

@@ -14,10 +14,46 @@ struct ReturningIDs: Sendable {
     typealias Found = (ids: Set<Value>, revision: Revision)
 
     private struct Search: Sendable {
-        let joining: Set<Value>
+        let mustStay: @Sendable (ObjectRow) -> Bool
         /// The first revision of the edits by hand that the cluster remembers.
         let start: Revision
-        let mustStay: @Sendable (ObjectRow) -> Bool
+        /// The last revisions at which people have named joining IDs without changing them.
+        let confirmed: [Value: Revision]
+        /// The joining IDs whose removal is not known yet.
+        var open: Set<Value>
+        /// Those that a person has removed, and whose origin is not known yet.
+        var removed: [Value: Revision] = [:]
+        /// Whether files have removed one of them in the rows so far.
+        var isRestored = false
+        var found: [Value: Revision] = [:]
+
+        /// Takes the next older change of the segment, and returns whether it needs more.
+        mutating func take(_ row: ObjectRow) -> Bool {
+            let lists = [row.before, row.after].map {
+                Set($0[ObjectFields.included].arrayItems ?? [])
+            }
+            let isOfFiles = row.source == FilePlan.source
+            for id in lists[1].subtracting(lists[0]) {
+                if let end = self.removed.removeValue(forKey: id), isOfFiles {
+                    self.found[id] = end
+                }
+            }
+            let left = self.open.intersection(lists[0]).subtracting(lists[1])
+            self.open.subtract(left)
+            if isOfFiles {
+                // A person can also have removed an ID while the revert kept it out.
+                for id in left where left.count > 1 && self.confirmed[id] ?? .zero > row.revision {
+                    self.found[id] = self.confirmed[id]
+                }
+                if !left.isEmpty { self.isRestored = true }
+            } else if self.isRestored, row.source == ChangeSet.listSource, self.mustStay(row) {
+                for id in left { self.removed[id] = row.revision }
+            }
+            return !self.removed.isEmpty
+                || !self.open.isEmpty
+                    && (row.revision > self.start
+                        || self.confirmed.keys.contains(where: self.open.contains))
+        }
     }
 
     private var searches: [ChangedObject: Search] = [:]
@@ -32,7 +68,8 @@ struct ReturningIDs: Sendable {
     ) {
         guard !edit.lists.isEmpty else { return }
         let sets = edit.store.changeSets(of: edit.place.organization).filter {
-            $0.source == ChangeSet.listSource && $0.state == .applied
+            [ChangeSet.listSource, ChangeSet.confirmationSource].contains($0.source)
+                && $0.state == .applied
                 && $0.environments == [edit.place.environment]
         }
         let starts = Dictionary(
@@ -45,10 +82,17 @@ struct ReturningIDs: Sendable {
             let joining = edit.segments.ids(joining: whole.subject).filter { !isSent($0, whole) }
             // A block holds, whoever has ended it before.
             guard !joining.isEmpty, !blocklists.contains(whole.subject) else { continue }
+            let confirmed = edit.store.confirmations(of: whole.subject, in: edit.place).flatMap {
+                set in
+                set.confirmedIDs.map(Value.string).filter(joining.contains).map {
+                    ($0, set.revision)
+                }
+            }
             self.searches[whole] = Search(
-                joining: joining,
+                mustStay: mustStay(changes[0]),
                 start: start,
-                mustStay: mustStay(changes[0])
+                confirmed: Dictionary(confirmed, uniquingKeysWith: max),
+                open: joining
             )
         }
     }
@@ -60,36 +104,16 @@ struct ReturningIDs: Sendable {
         at revision: Revision
     ) throws(Status) -> [ChangedObject: Found] {
         var found: [ChangedObject: Found] = [:]
-        for (whole, search) in self.searches {
-            var (open, removed) = (search.joining, [Value: Revision]())
-            var isRestored = false
+        for (whole, var search) in self.searches {
             try Status.reading { () throws(LedgerError) in
                 try ledger?.visitChanges(
                     of: whole,
                     in: organization,
                     at: revision,
                     limit: ChangeLimits.objectHistoryRowsMax
-                ) { row in
-                    let lists = [row.before, row.after].map {
-                        Set($0[ObjectFields.included].arrayItems ?? [])
-                    }
-                    for id in lists[1].subtracting(lists[0]) {
-                        guard let end = removed.removeValue(forKey: id),
-                            row.source == FilePlan.source
-                        else { continue }
-                        let last = max(end, found[whole]?.revision ?? end)
-                        found[whole, default: ([], last)].ids.insert(id)
-                        found[whole]?.revision = last
-                    }
-                    let left = open.intersection(lists[0]).subtracting(lists[1])
-                    open.subtract(left)
-                    if row.source == FilePlan.source, !left.isEmpty { isRestored = true }
-                    if isRestored, row.source == ChangeSet.listSource, search.mustStay(row) {
-                        for id in left { removed[id] = row.revision }
-                    }
-                    return !removed.isEmpty || !open.isEmpty && row.revision > search.start
-                }
+                ) { search.take($0) }
             }
+            found[whole] = search.found.values.max().map { (Set(search.found.keys), $0) }
         }
         return found
     }

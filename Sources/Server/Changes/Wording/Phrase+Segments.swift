@@ -127,6 +127,12 @@ extension Phrase {
         es:
             "el conjunto de cambios {0} añade a {1} después, pero no terminará esta exclusión; para terminarla entonces, vuelve a programar ese 'segment add'"
     )
+    static let replacementIsOlder = Phrase(
+        en:
+            "segment {0} has changed in revision {1}, after this replacement was planned: IDs that have joined since will stay",
+        es:
+            "el segmento {0} cambió en la revisión {1}, después de planear este reemplazo: los ID que entraron desde entonces se quedarán"
+    )
     static let outlastReplacement = Phrase(
         en:
             "change set {0} will replace the list, but was planned without {1}, which will stay; to remove them then, send that replacement again",
