@@ -35,6 +35,8 @@ struct Undoing {
     /// Those of the organization, once an object has needed them.
     var records: SourceRecords?
 
+    private var hasFlags: Bool { self.changed.contains { $0.kind == .flag } }
+
     /// The writes in their order, with segments as they are stored.
     func writes() throws(Status) -> [WriteRequest] {
         var stored: [WriteRequest] = []
@@ -126,7 +128,7 @@ struct Undoing {
             self.warnings.append(.undoMayReverse(set.id, change.object.phrase))
         }
         // Later files can have moved its IDs to another list.
-        if change.source == ChangeSet.fileSource,
+        if change.source == ChangeSet.fileSource, !self.hasFlags,
             self.context.store.flags(reachedFrom: [.segment(present.key)], in: environment).isEmpty
         {
             self.warnings.append(.undoOfUnusedList(change.object.phrase))
@@ -209,9 +211,7 @@ struct Undoing {
             conflicts = Set(present.keys).union(after.keys).filter { present[$0] != after[$0] }
         }
         // A list that people have edited since keeps nobody from taking back the flags that came with it.
-        if earlier == nil, !conflicts.isEmpty, change.object.kind == .segment,
-            self.changed.contains(where: { $0.kind == .flag })
-        {
+        if earlier == nil, !conflicts.isEmpty, change.object.kind == .segment, self.hasFlags {
             return self.warnings.append(.editedListStays(change.object.phrase))
         }
         try change.checkUnchanged(conflicts.sorted())
