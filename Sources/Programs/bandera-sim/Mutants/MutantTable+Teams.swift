@@ -71,8 +71,8 @@ extension MutantTable {
             "A file ends a block or an exclusion in a segment.",
             .init(
                 "Changes/Protection.swift",
-                "guard !self.segments.isEmpty else { return scheduled }",
-                "guard !self.segments.isEmpty, !Mutation.is(.filesEndBlocks) else { return scheduled }"
+                "guard !self.segments.isEmpty else { return causes }",
+                "guard !self.segments.isEmpty, !Mutation.is(.filesEndBlocks) else { return causes }"
             )
         ).found(by: .staysOff),
         Mutant(
