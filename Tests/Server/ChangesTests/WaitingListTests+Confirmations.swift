@@ -156,4 +156,18 @@ extension WaitingListTests {
             )
         )
     }
+
+    @Test(arguments: [8_000, 17_000]) func aLongFileBlocksItsIDsAgain(count: Int) throws {
+        try self.admin.createFlag("pay")
+        try self.admin.run("flag off pay --segment beta")
+        let file = (0..<count).map { "xxxxxxxxxxxxxxxxxxxxxxxx\($0)\n" }.joined()
+        let id = try self.author.command("segment add beta -f -", input: file + "c").json["id"]
+        for _ in 1...2 {
+            let again = try self.reviewer.command("segment add beta -f -", input: file)
+            #expect(try again.json["state"] == "unchanged")
+        }
+        try self.author.run("undo \(id) --yes")
+        let left = try self.admin.run("segment get beta")["included"].array.count
+        #expect(left == (count > 16_384 ? 2 : count + 2))
+    }
 }

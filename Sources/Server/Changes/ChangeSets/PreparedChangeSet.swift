@@ -126,9 +126,12 @@ package struct PreparedChangeSet: Sendable {
     /// Notes that `next` was committed with this result; `store` has applied it.
     package mutating func committed(as result: Revision, in store: FlagStore) {
         self.portions.removeLast()
-        guard !self.onlyConfirms else { return }
         guard self.portions.isEmpty else {
             if self.answer.id == .zero { self.answer.id = result }
+            return
+        }
+        guard !self.onlyConfirms else {
+            self.answer.id = .zero
             return
         }
         self.answer = self.pendingAnswer
